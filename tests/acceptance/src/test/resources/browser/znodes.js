@@ -93,14 +93,17 @@ async function visitZnodes(page, url, picture) {
   await dialog.getByRole('textbox', { name: 'new path' }).fill('/app/moved');
   await dialog.getByRole('button', { name: 'Move' }).click();
   await heading('/app/moved');
+  await somebodyElse('POST', '/app/moved/closed', '');
+  await send('PUT', 'acl', { path: '/app/moved/closed', sure: true }, 'ip:10.0.0.1:cdrwa');
   const [file] = await Promise.all([page.waitForEvent('download'), button('Export').click()]);
+  await page.getByText('Znodes left out: 1, such as /app/moved/closed').waitFor();
   assert.deepEqual(JSON.parse(await fs.readFile(await file.path(), 'utf8')).znodes.map((znode) => znode.path),
     ['/app/moved', '/app/moved/a b', '/app/moved/a b/"c"']);
   await button('Delete …').click();
   await dialog.getByText('Delete /app/moved?').waitFor();
-  await dialog.getByText('Znodes below: 2. They are deleted, too.').waitFor();
+  await dialog.getByText('Znodes below: 3. They are deleted, too.').waitFor();
   await picture('znodes-delete');
-  await dialog.getByRole('button', { name: 'Delete 3 znodes' }).click();
+  await dialog.getByRole('button', { name: 'Delete 4 znodes' }).click();
   await heading('/app');
   await item('moved').waitFor({ state: 'detached' });
   await page.locator('input[accept*=".json"]').setInputFiles(await file.path());

@@ -6,7 +6,7 @@ import { request, signedInAs } from '../api.js';
 import { fromField, toLine } from '../escapes.js';
 import { t } from '../words.js';
 import { ask } from './dialog.js';
-import { act, tell } from './failures.js';
+import { act, omissions, tell } from './failures.js';
 import { aclDrafts, draw, load, say } from './state.js';
 
 const PERMISSIONS = { r: 'read', w: 'write', c: 'create', d: 'delete', a: 'admin' };
@@ -63,7 +63,7 @@ const save = (znode) => act(znode.path, async () => {
     throw new Error(t('An ACL needs at least one entry.'));
   }
   const entries = JSON.stringify(rows.map(({ scheme, id, letters }) => `${scheme}:${id}:${letters}`));
-  const put = (sure) => request('PUT', 'acl', { path, version: aversion, below, sure }, entries);
+  const put = (sure) => request('PUT', 'acl', { path, version: aversion, below, sure, partial: true }, entries);
   let done;
   try {
     done = await put(false);
@@ -83,6 +83,9 @@ const save = (znode) => act(znode.path, async () => {
   }
   aclDrafts.delete(path);
   await load();
+  if (done.omitted) {
+    throw new Error(tell('The ACL of {count} znodes is saved.', done) + omissions([done]));
+  }
   return done.count > 1 ? tell('The ACL of {count} znodes is saved.', done) : t('Saved.');
 });
 

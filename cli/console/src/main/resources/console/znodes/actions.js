@@ -7,7 +7,7 @@ import { t } from '../words.js';
 import { branches, list } from './branches.js';
 import { download } from './content.js';
 import { ask } from './dialog.js';
-import { act, tell } from './failures.js';
+import { act, omissions, tell } from './failures.js';
 import { aclDrafts, child, draw, drafts, load, nameOf, open, parent, say, select } from './state.js';
 import { marks } from './tree.js';
 
@@ -68,7 +68,7 @@ async function transfer(znode, verb, title, action, done) {
       <p class="hint">${znode.stat.children ? t('All znodes below it go with it.') : ''}
         ${t('The new znodes are persistent, also for containers and those with a TTL.')}</p>`,
     action,
-  }, (form) => request('POST', verb, { path: znode.path, to: fromField(form.get('to')) }));
+  }, (form) => request('POST', verb, { path: znode.path, to: fromField(form.get('to')), partial: true }));
   if (made) {
     const draft = drafts.get(znode.path);
     if (verb === 'move' && draft) {
@@ -77,7 +77,7 @@ async function transfer(znode, verb, title, action, done) {
       drafts.set(made.path, { ...draft, mzxid, version });
     }
     await relist(parent(znode.path), parent(made.path));
-    say(tell(done, made), made.path);
+    say(tell(done, made) + omissions([made]), made.path, made.omitted > 0);
     select(made.path);
   }
 }
@@ -105,6 +105,7 @@ async function removeAll(paths, title, version) {
   const counts = await Promise.all(paths.map(countBelow));
   const below = counts.reduce((sum, { count }) => sum + count, 0);
   const count = below + paths.length;
+  const replies = [];
   const done = await ask({
     title,
     content: () => html`
@@ -117,12 +118,18 @@ async function removeAll(paths, title, version) {
     danger: true,
   }, async () => {
     for (const [i, path] of paths.entries()) {
-      await (counts[i].count ? request('DELETE', 'subtree', { path }) : request('DELETE', 'znode', { path, version }));
-      forget(path);
+      replies[i] = await (counts[i].count ? request('DELETE', 'subtree', { path, partial: true }) : request('DELETE', 'znode', { path, version }));
+      if (!replies[i].omitted) {
+        forget(path);
+      }
     }
     return true;
   });
   await relist(...new Set(paths.map(parent)));
+  if (omissions(replies)) {
+    await relist(...paths);
+    throw new Error(tell('Znodes deleted: {count}.', { count: replies.reduce((sum, reply) => sum + reply.count, 0) }) + omissions(replies));
+  }
   return done && (count > 1 ? tell('Znodes deleted: {count}.', { count: count.toLocaleString() }) : tell('{path} is deleted.', { path: paths[0] }));
 }
 
@@ -149,11 +156,15 @@ export const removeMarked = () => act(open.path, async () => {
 async function save(paths, top) {
   const files = [];
   for (const path of paths) {
-    files.push(await getLarge('export', { path }));
+    files.push(await getLarge('export', { path, partial: true }));
   }
   const znodes = files.flatMap((file) => file.znodes);
   download(`${nameOf(top) === '/' ? 'znodes' : nameOf(top)}.json`, [JSON.stringify({ path: top, znodes }, null, 2)], 'application/json');
-  return tell('Znodes exported: {count}. Ephemerals are left out.', { count: znodes.length });
+  const done = tell('Znodes exported: {count}. Ephemerals are left out.', { count: znodes.length });
+  if (omissions(files)) {
+    throw new Error(done + omissions(files));
+  }
+  return done;
 }
 
 export const exportAll = (znode) => act(znode.path, () => save([znode.path], znode.path));

@@ -1,6 +1,7 @@
 // What has happened if a request failed, and what to do.
 
 import { RequestError } from '../api.js';
+import { toLine } from '../escapes.js';
 import { t } from '../words.js';
 import { say } from './state.js';
 
@@ -37,6 +38,13 @@ const SENTENCES = {
 
 /// The translation of `text` with the values in place of `{name}`.
 export const tell = (text, values) => t(text).replace(/\{(\w+)\}/g, (all, name) => values[name] ?? all);
+
+/// A sentence about the znodes that these replies have left out; empty if there are none.
+export function omissions(replies) {
+  const count = replies.reduce((sum, { omitted = 0 }) => sum + omitted, 0);
+  const paths = replies.flatMap(({ omittedPaths = [] }) => omittedPaths).map((path) => toLine(path)).join(', ');
+  return count ? ` ${tell('Incomplete, for lack of permissions. Znodes left out: {count}, such as {paths}', { count, paths })}` : '';
+}
 
 export function explain(error) {
   if (!(error instanceof RequestError)) {

@@ -116,6 +116,7 @@ export const CHINESE = {
   'new path': '新路径',
   'All znodes below it go with it.': '所有后代节点一并处理。',
   'The new znodes are persistent, also for containers and those with a TTL.': '新 znode 均为持久节点，容器节点和 TTL 节点也不例外。',
+  'Incomplete, for lack of permissions. Znodes left out: {count}, such as {paths}': '权限不足，结果不完整：跳过了 {count} 个 znode，如 {paths}',
   'Znodes copied: {count}.': '已复制 {count} 个 znode。',
   'Znodes moved: {count}.': '已移动 {count} 个 znode。',
   'Delete {path}?': '删除 {path}？',

@@ -3,6 +3,7 @@ package io.quorate.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.command.AtApacheServer;
+import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,5 +73,39 @@ final class SubtreeCommandsTest extends AtApacheServer {
         assertThat(out("ls", "-R", "/")).contains("/moved/lock-1\n").doesNotContain("/app/locks");
         assertThat(run("mv", "/moved", "/app").exitCode()).isEqualTo(1);
         assertThat(out("ls", "/moved")).isEqualTo("[lock-1]\n");
+    }
+
+    @Test
+    void aSubtreeThatDeniesCreateIsCopiedMovedAndImported() throws Exception {
+        run("delete", "/app/locks/lock-1");
+        run("setAcl", "-R", "/app", "world:anyone:dr");
+        String file = directory.resolve("app.json").toString();
+        run("export", "/app", file);
+        assertThat(run("import", file, "/imported").err()).isEqualTo("Imported 4 znodes below /imported\n");
+        assertThat(out("stat", "/imported/locks")).contains("cversion = 2");
+        assertThat(Outcome.ofQuorate(server.address(), "--auth", "ada:secret", "cp", "/app", "/copy")
+                        .exitCode())
+                .isZero();
+        assertThat(run("mv", "/copy", "/moved").err()).isEqualTo("Moved 4 znodes\n");
+        assertThat(run("diff", "/app", "/imported").exitCode()).isZero();
+        assertThat(run("diff", "/app", "/moved").exitCode()).isZero();
+    }
+
+    @Test
+    void anImportThatFailsLeavesNoOtherAclThanThatOfTheFile() throws Exception {
+        String file = Files.writeString(directory.resolve("twice.json"), """
+                {"path": "/a", "znodes": [{"path": "/a", "acl": ["world:anyone:r"]}, {"path": "/a/b"}, {"path": "/a/b"}]}
+                """).toString();
+        assertThat(run("import", file).err()).startsWith("/a/b exists already");
+        assertThat(out("getAcl", "/a")).isEqualTo("'world,'anyone\n: r\n");
+        assertThat(run("import", file, "/app").err()).startsWith("/app exists already");
+        assertThat(out("getAcl", "/app")).isEqualTo("'world,'anyone\n: cdrwa\n");
+    }
+
+    @Test
+    void theOwnerOfASubtreeNeedsNoTemporaryAcl() throws Exception {
+        Outcome.ofQuorate(server.address(), "--auth", "ada:secret", "setAcl", "/app", "auth::cdrwa,world:anyone:r");
+        Outcome.ofQuorate(server.address(), "--auth", "ada:secret", "cp", "/app", "/copy");
+        assertThat(out("getAcl", "-s", "/copy")).contains("ada", "aclVersion = 0", "numChildren = 2");
     }
 }

@@ -8,13 +8,19 @@ import io.quorate.subtree.ZnodeReader;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Reads a whole subtree into memory, within a budget. A znode that cannot be read fails the request.
-record Subtree(Client client, String top, SubtreeBudget budget) {
+/// Reads a whole subtree into memory, within a budget.
+///
+/// @param omissions receives the znodes that cannot be read
+record Subtree(Client client, String top, SubtreeBudget budget, Omissions omissions) {
     /// Each reply may have a megabyte before the budget counts it.
     private static final int MAX_IN_FLIGHT = 32;
 
     Subtree(Client client, String top) {
-        this(client, top, SubtreeBudget.of(top));
+        this(client, top, Omissions.forbidden());
+    }
+
+    Subtree(Client client, String top, Omissions omissions) {
+        this(client, top, SubtreeBudget.of(top), omissions);
     }
 
     /// `top` and the paths of all znodes below it, parents before their children.
@@ -23,7 +29,7 @@ record Subtree(Client client, String top, SubtreeBudget budget) {
     List<String> paths() throws InterruptedException, HttpErrorException {
         checkCount(Client.await(client.getAllChildrenNumber(top)));
         List<String> paths = new ArrayList<>();
-        SubtreeWalk walk = new SubtreeWalk(client, top, SubtreeWalk.ALL, Omissions.forbidden());
+        SubtreeWalk walk = new SubtreeWalk(client, top, SubtreeWalk.ALL, omissions);
         for (SubtreeWalk.Found found = walk.next(); found != null; found = walk.next()) {
             checkCount(paths.size());
             budget.addPath(found.path());
@@ -36,7 +42,10 @@ record Subtree(Client client, String top, SubtreeBudget budget) {
     List<ZnodeCopy> copies() throws InterruptedException, HttpErrorException {
         checkCount(Client.await(client.getAllChildrenNumber(top)));
         List<ZnodeCopy> copies = new ArrayList<>();
-        var reader = new ZnodeReader(client, top, ZnodeReader.Scope.ACLS, MAX_IN_FLIGHT, Omissions.forbidden());
+        // Without the top, nothing would be left.
+        AclLines.checkNotHidden(top, Client.await(client.getAcl(top)).acl());
+        var scope = omissions.areForbidden() ? ZnodeReader.Scope.ACLS : ZnodeReader.Scope.COPIES;
+        var reader = new ZnodeReader(client, top, scope, MAX_IN_FLIGHT, omissions);
         for (ZnodeCopy znode = reader.next(); znode != null; znode = reader.next()) {
             checkCount(copies.size());
             AclLines.checkNotHidden(znode.path(), znode.acl());

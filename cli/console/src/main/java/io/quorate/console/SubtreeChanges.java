@@ -3,9 +3,9 @@ package io.quorate.console;
 import io.quorate.admin.Fields;
 import io.quorate.client.Client;
 import io.quorate.client.RequestException;
-import io.quorate.protocol.client.Request;
-import io.quorate.protocol.client.Response;
 import io.quorate.subtree.MultiPipeline;
+import io.quorate.subtree.Omissions;
+import io.quorate.subtree.SubtreeCopy;
 import io.quorate.subtree.SubtreeDeletion;
 import io.quorate.subtree.ZnodeCopy;
 import io.quorate.subtree.ZnodePaths;
@@ -14,22 +14,41 @@ import java.util.List;
 /// Copies, moves and deletes subtrees. A change that fits into one request is atomic.
 record SubtreeChanges(Client client, int maxRequestBytes) {
     /// Rejects the root and system znodes up front: the server would reject them only after most znodes are deleted.
-    Fields delete(String top) throws InterruptedException, HttpErrorException {
+    Fields delete(String top, Omissions omissions) throws InterruptedException, HttpErrorException {
         if (top.equals("/") || ZnodePaths.isSystem(top)) {
             throw new HttpErrorException(400, "SYSTEM", top + " cannot be deleted.").with("path", top);
         }
-        return apply(top, SubtreeDeletion.requests(new Subtree(client, top).paths()));
+        Omissions unreadable = omissions.areForbidden() ? omissions : new Omissions();
+        List<String> paths = new Subtree(client, top, unreadable).paths();
+        if (unreadable.count() > 0) {
+            // One at a time, as this server may have a low size limit for requests.
+            return outcome(top, SubtreeDeletion.delete(client, top, 1, omissions), omissions);
+        }
+        MultiPipeline multis = multis();
+        try {
+            multis.finish(SubtreeDeletion.requests(paths));
+        } catch (RequestException e) {
+            throw partly(top, (int) multis.applied(), paths.size(), e);
+        }
+        return outcome(top, paths.size(), omissions);
     }
 
-    Fields copy(String from, String to) throws InterruptedException, HttpErrorException {
-        return apply(to, ZnodeCopy.copyRequests(copies(from, to), from, to));
+    Fields copy(String from, String to, Omissions omissions) throws InterruptedException, HttpErrorException {
+        List<ZnodeCopy> copies = copies(from, to, omissions);
+        MultiPipeline multis = multis();
+        try {
+            new SubtreeCopy(client, copies, from, to).copy(multis);
+        } catch (RequestException e) {
+            throw partly(to, (int) multis.applied(), copies.size(), e);
+        }
+        return outcome(to, copies.size(), omissions);
     }
 
     /// Fails if a znode has changed meanwhile.
     Fields move(String from, String to) throws InterruptedException, HttpErrorException {
-        List<ZnodeCopy> copies = copies(from, to);
-        List<Request> requests = ZnodeCopy.moveRequests(copies, from, to);
-        if (requests.stream().mapToLong(MultiPipeline::sizeBytes).sum() > maxRequestBytes) {
+        List<ZnodeCopy> copies = copies(from, to, Omissions.forbidden());
+        SubtreeCopy copy = new SubtreeCopy(client, copies, from, to);
+        if (copy.moveRequests().stream().mapToLong(MultiPipeline::sizeBytes).sum() > maxRequestBytes) {
             throw new HttpErrorException(
                             413,
                             "TOO_LARGE_TO_MOVE",
@@ -37,17 +56,18 @@ record SubtreeChanges(Client client, int maxRequestBytes) {
                                     + from + ".")
                     .with("path", from);
         }
-        List<Response.Result> unused = Client.await(client.multi(requests));
+        copy.move();
         return new Fields().with("path", to).with("count", copies.size());
     }
 
-    private List<ZnodeCopy> copies(String from, String to) throws InterruptedException, HttpErrorException {
+    private List<ZnodeCopy> copies(String from, String to, Omissions omissions)
+            throws InterruptedException, HttpErrorException {
         if (ZnodePaths.isWithin(to, from)) {
             throw new HttpErrorException(400, "INTO_ITSELF", to + " is " + from + " itself or below it.")
                     .with("path", from)
                     .with("to", to);
         }
-        Subtree subtree = new Subtree(client, from);
+        Subtree subtree = new Subtree(client, from, omissions);
         List<ZnodeCopy> copies = subtree.copies();
         for (ZnodeCopy copy : copies) {
             // For the request that creates it.
@@ -60,16 +80,17 @@ record SubtreeChanges(Client client, int maxRequestBytes) {
         return copies;
     }
 
-    /// Sends as few requests as possible. If one fails, the earlier ones have been applied, and the error says so.
-    private Fields apply(String path, List<Request> requests) throws InterruptedException, HttpErrorException {
-        MultiPipeline multis = new MultiPipeline(
+    /// Sends as few requests as possible. If one fails, the earlier ones have been applied.
+    private MultiPipeline multis() {
+        return new MultiPipeline(
                 client, 1, MultiPipeline.DEFAULT_OPERATIONS, maxRequestBytes, MultiPipeline.Handler.FAIL);
-        try {
-            multis.finish(requests);
-        } catch (RequestException e) {
-            throw partly(path, (int) multis.applied(), requests.size(), e);
-        }
-        return new Fields().with("path", path).with("count", requests.size());
+    }
+
+    static Fields outcome(String path, long count, Omissions omissions) {
+        Fields fields = new Fields().with("path", path).with("count", count);
+        return omissions.count() == 0
+                ? fields
+                : fields.with("omitted", omissions.count()).with("omittedPaths", omissions.paths());
     }
 
     /// @throws RequestException `cause` itself if nothing is done

@@ -73,15 +73,20 @@ record UploadedFile(String from, List<ExportedZnode> znodes) {
     Fields run(Client client, String to, boolean overwrites) throws InterruptedException, HttpErrorException {
         SubtreeImport run = new SubtreeImport(client, from, to, overwrites);
         int done = 0;
-        for (ExportedZnode znode : znodes) {
-            try {
+        try {
+            for (; done < znodes.size(); done++) {
                 // One at a time, so that nothing is created after a failure.
-                run.add(znode);
-                run.finish();
-            } catch (RequestException e) {
-                throw SubtreeChanges.partly(ZnodePaths.moved(znode.path(), from, to), done, znodes.size(), e);
+                run.add(znodes.get(done), done + 1 < znodes.size() ? znodes.get(done + 1) : null);
+                run.flush();
             }
-            done++;
+            run.finish();
+        } catch (RequestException e) {
+            if (done == znodes.size()) {
+                throw e;
+            }
+            throw SubtreeChanges.partly(ZnodePaths.moved(znodes.get(done).path(), from, to), done, znodes.size(), e);
+        } finally {
+            run.restoreAcls();
         }
         for (ExportedZnode znode : znodes) {
             run.raiseCounter(znode);

@@ -7,6 +7,7 @@ import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.model.Acl;
 import io.quorate.model.ZnodePath;
+import io.quorate.subtree.Omissions;
 import io.quorate.subtree.Parents;
 import io.quorate.subtree.Pipeline;
 import io.quorate.subtree.ZnodePaths;
@@ -73,7 +74,7 @@ record ZnodeChanges(Visitor visitor) {
 
     /// @param below whether the znodes below get the same ACL
     /// @param sure whether the visitor has agreed to lose the permission to read it or to change its ACL
-    Fields protect(String path, List<Acl> acl, int version, boolean below, boolean sure)
+    Fields protect(String path, List<Acl> acl, int version, boolean below, boolean sure, Omissions omissions)
             throws InterruptedException, HttpErrorException {
         if (!sure && locksOut(acl)) {
             throw new HttpErrorException(
@@ -81,9 +82,10 @@ record ZnodeChanges(Visitor visitor) {
                     .with("path", path);
         }
         // Listed first: afterwards the visitor may have lost the permission.
-        List<String> paths = below ? protectable(path) : List.of(path);
+        List<String> paths = below ? protectable(path, omissions) : List.of(path);
         var unused = Client.await(visitor.client().setAcl(path, acl, version));
         Pipeline pipeline = new Pipeline(AHEAD);
+        AtomicInteger refused = new AtomicInteger();
         AtomicInteger failedIndex = new AtomicInteger();
         try {
             for (int i = 1; i < paths.size(); i++) {
@@ -92,7 +94,8 @@ record ZnodeChanges(Visitor visitor) {
                 pipeline.send(() -> visitor.client().setAcl(other, acl, Client.ANY_VERSION), other.length(), e -> {
                     if (!e.is(Failure.NO_NODE)) {
                         failedIndex.set(index);
-                        throw e;
+                        omissions.add(other, e, "change its ACL");
+                        refused.incrementAndGet();
                     }
                 });
             }
@@ -100,12 +103,12 @@ record ZnodeChanges(Visitor visitor) {
         } catch (RequestException e) {
             throw SubtreeChanges.partly(paths.get(failedIndex.get()), failedIndex.get(), paths.size(), e);
         }
-        return new Fields().with("path", path).with("count", paths.size());
+        return SubtreeChanges.outcome(path, (long) paths.size() - refused.get(), omissions);
     }
 
     /// Without the system znodes below the root.
-    private List<String> protectable(String top) throws InterruptedException, HttpErrorException {
-        return new Subtree(visitor.client(), top)
+    private List<String> protectable(String top, Omissions omissions) throws InterruptedException, HttpErrorException {
+        return new Subtree(visitor.client(), top, omissions)
                 .paths().stream()
                         .filter(path -> !top.equals("/") || !ZnodePaths.isSystem(path))
                         .toList();

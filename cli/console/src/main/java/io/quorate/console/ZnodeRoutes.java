@@ -11,6 +11,7 @@ import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.subtree.Calls;
 import io.quorate.subtree.ExportFormat;
 import io.quorate.subtree.ExportWriter;
+import io.quorate.subtree.Omissions;
 import io.quorate.subtree.ZnodeCopy;
 import io.quorate.transport.web.WebRequest;
 import io.quorate.transport.web.WebResponse;
@@ -89,14 +90,22 @@ final class ZnodeRoutes {
         return new HttpErrorException(404, "There is no " + name + " here.");
     }
 
+    /// With `partial=true`, which the pages send, znodes that cannot be read are left out and reported, as in the
+    /// shell.
+    /// Otherwise they fail the request: a caller that does not expect the report would take a part for the whole.
+    private static Omissions omissions(WebRequest request) {
+        return Boolean.parseBoolean(request.parameters().get("partial")) ? new Omissions() : Omissions.forbidden();
+    }
+
     /// `GET export`. The turn lasts until the reply is written.
     WebResponse export(WebRequest request) throws InterruptedException, HttpErrorException {
         String path = request.parameters().getOrDefault("path", "/");
         Client client = visitor(request).client();
+        Omissions omissions = omissions(request);
         List<ZnodeCopy> znodes;
         awaitTurn();
         try {
-            znodes = new Subtree(client, path).copies();
+            znodes = new Subtree(client, path, omissions).copies();
         } catch (Throwable failure) {
             turn.release();
             throw failure;
@@ -104,7 +113,7 @@ final class ZnodeRoutes {
         return new WebResponse(200, "application/json; charset=utf-8", Map.of(), out -> {
             // The text is never in memory as a whole: it is larger than the znodes.
             try (ExportWriter writer = new ExportWriter(
-                    ExportFormat.JSON.factory().createGenerator(out).useDefaultPrettyPrinter(), path)) {
+                    ExportFormat.JSON.factory().createGenerator(out).useDefaultPrettyPrinter(), path, omissions)) {
                 for (ZnodeCopy znode : znodes) {
                     if (znode.isPortable()) {
                         writer.write(znode);
@@ -167,8 +176,8 @@ final class ZnodeRoutes {
             }
             case "POST znode" -> changes.create(path, body(request), parameters);
             case "DELETE znode" -> changes.delete(path, version);
-            case "DELETE subtree" -> subtrees.delete(path);
-            case "POST copy" -> subtrees.copy(path, to);
+            case "DELETE subtree" -> subtrees.delete(path, omissions(request));
+            case "POST copy" -> subtrees.copy(path, to, omissions(request));
             case "POST move" -> subtrees.move(path, to);
             case "POST inspect" ->
                 UploadedFile.read(request.body(), mostDataBytes()).summary();
@@ -181,7 +190,8 @@ final class ZnodeRoutes {
                         AclLines.parse(text(request)),
                         version,
                         Boolean.parseBoolean(parameters.get("below")),
-                        Boolean.parseBoolean(parameters.get("sure")));
+                        Boolean.parseBoolean(parameters.get("sure")),
+                        omissions(request));
             default -> throw notFound(name);
         };
     }

@@ -20,9 +20,22 @@ public final class ExportWriter implements AutoCloseable {
     /// @param out a JSON or YAML generator; its target stays open
     /// @param path the root path of the znodes
     public ExportWriter(JsonGenerator out, String path) throws IOException {
+        this(out, path, new Omissions());
+    }
+
+    /// For the console's page, which shows the omissions, and saves the file without them.
+    public ExportWriter(JsonGenerator out, String path, Omissions omissions) throws IOException {
         this.out = out.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
         out.writeStartObject();
         out.writeStringField("path", path);
+        if (omissions.count() > 0) {
+            out.writeNumberField("omitted", omissions.count());
+            out.writeArrayFieldStart("omittedPaths");
+            for (String omitted : omissions.paths()) {
+                out.writeString(omitted);
+            }
+            out.writeEndArray();
+        }
         out.writeArrayFieldStart("znodes");
     }
 

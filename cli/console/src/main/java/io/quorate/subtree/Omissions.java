@@ -10,6 +10,7 @@ public final class Omissions {
     private static final int SHOWN = 10;
 
     private final List<String> shown = new ArrayList<>();
+    private final List<String> paths = new ArrayList<>();
     private boolean forbidden;
     private long count;
 
@@ -23,6 +24,7 @@ public final class Omissions {
     public void add(String path, String reason) {
         count++;
         if (shown.size() < SHOWN) {
+            paths.add(path);
             shown.add("  " + path + ": " + reason);
         }
     }
@@ -38,6 +40,15 @@ public final class Omissions {
     /// The first ones, one per line.
     public String text() {
         return String.join(System.lineSeparator(), shown);
+    }
+
+    /// The paths of the first ones.
+    public List<String> paths() {
+        return paths.stream().distinct().toList();
+    }
+
+    public boolean areForbidden() {
+        return forbidden;
     }
 
     public long count() {

@@ -11,48 +11,92 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /// Creates the znodes of an exported file: call {@link #add} for each, then {@link #finish}, then
-/// {@link #raiseCounter} for each. Failures are a {@link RequestException}.
+/// {@link #raiseCounter} for each, and in any case {@link #restoreAcls}. Failures are a {@link RequestException}.
 public final class SubtreeImport {
     /// Creations per request when a counter is increased, and their size.
     private static final int COUNTED_AT_ONCE = 500;
 
     private static final int COUNTED_BYTES = 256 * 1024;
 
+    /// The permissions for that.
+    private static final int TO_COUNT = Acl.READ | Acl.CREATE | Acl.DELETE;
+
     private final Client client;
     private final String from;
     private final String to;
     private final boolean overwrites;
     private final Pipeline pipeline = new Pipeline();
+    private final TemporaryAcls acls;
     private boolean begun;
 
     /// @param from the top of the subtree in the file
     /// @param to the path that replaces it
     public SubtreeImport(Client client, String from, String to, boolean overwrites) {
         this.client = client;
+        this.acls = new TemporaryAcls(client);
         this.from = from;
         this.to = to;
         this.overwrites = overwrites;
     }
 
     /// May return before the znode is created. A later call then throws its failure.
-    public void add(ExportedZnode exported) throws InterruptedException {
-        var znode = new ExportedZnode(ZnodePaths.moved(exported.path(), from, to), exported.data(), exported.acl(), -1);
+    ///
+    /// @param next the znode that follows in the file; null after the last
+    public void add(ExportedZnode exported, @Nullable ExportedZnode next) throws InterruptedException {
+        ExportedZnode znode = moved(exported);
         if (znode.path().equals("/")) {
             return;
         }
-        pipeline.send(() -> znode.create(client), znode.requestBytes(), failure -> retry(znode, failure));
-        if (!begun) {
+        completeOutside(znode.path());
+        boolean hasChildren = next != null && ZnodePaths.isWithin(next.path(), exported.path());
+        int needed = znode.counter() >= 0 ? TO_COUNT : hasChildren ? Acl.CREATE : 0;
+        Optional<ExportedZnode> wide = acls.widen(znode, needed, pipeline);
+        if (wide.isPresent()) {
+            // The failure of an earlier request must not hide that this one has succeeded.
+            flush();
+        }
+        ExportedZnode sent = wide.orElse(znode);
+        pipeline.send(() -> sent.create(client), sent.requestBytes(), failure -> retry(sent, failure));
+        if (!begun || wide.isPresent()) {
             // Nothing else is created unless the first znode succeeds.
             begun = true;
-            finish();
+            flush();
+        }
+        if (wide.isPresent()) {
+            acls.onWritten(znode);
         }
     }
 
+    private ExportedZnode moved(ExportedZnode znode) {
+        return new ExportedZnode(ZnodePaths.moved(znode.path(), from, to), znode.data(), znode.acl(), znode.counter());
+    }
+
     /// Waits until all znodes that were added are created.
-    public void finish() throws InterruptedException {
+    public void flush() throws InterruptedException {
         pipeline.finish();
+    }
+
+    /// Call this after the last znode.
+    public void finish() throws InterruptedException {
+        flush();
+        completeOutside("/");
+    }
+
+    /// Removes the {@link TemporaryAcls} that a failure has left.
+    public void restoreAcls() throws InterruptedException {
+        acls.restoreAll();
+    }
+
+    /// A counter cannot be raised after the ACL is restored.
+    private void completeOutside(String path) throws InterruptedException {
+        for (ExportedZnode done = acls.latestOutside(path); done != null; done = acls.latestOutside(path)) {
+            flush();
+            raiseCounter(done.path(), done.counter());
+            acls.restoreLatest();
+        }
     }
 
     private void retry(ExportedZnode znode, RequestException failure) throws InterruptedException {
@@ -79,8 +123,14 @@ public final class SubtreeImport {
     /// Increases the counter of a znode, so that new sequential children do not reuse numbers. The only way is to
     /// create children.
     public void raiseCounter(ExportedZnode znode) throws InterruptedException {
-        String path = ZnodePaths.moved(znode.path(), from, to);
-        int counter = znode.counter();
+        String path = moved(znode).path();
+        if (znode.counter() >= 0
+                && (path.equals("/") || acls.widen(znode, TO_COUNT, pipeline).isEmpty())) {
+            raiseCounter(path, znode.counter());
+        }
+    }
+
+    private void raiseCounter(String path, int counter) throws InterruptedException {
         Optional<Stat> stat = counter < 0 ? Optional.empty() : Client.await(client.exists(path, false));
         if (stat.isEmpty()) {
             return;

@@ -124,9 +124,12 @@ final class SubtreeTransferTest {
                 .extracting(Acl::letters)
                 .containsExactly("dra");
         // The copy of the top allows no children.
-        assertThat(send("POST", "copy?path=/twin&to=/third", BodyPublishers.noBody())
-                        .body())
-                .contains("PARTLY", "Only 1 of 4");
+        assertThat(succeeded("POST", "copy?path=/twin&to=/third", "")).contains("\"count\" : 4");
+        for (String path : List.of("/third", "/third/a")) {
+            assertThat(Client.await(client.getAcl(path)).acl())
+                    .extracting(Acl::letters)
+                    .containsExactly("dra");
+        }
         assertThat(succeeded("DELETE", "subtree?path=/twin", "")).contains("\"count\" : 4");
         assertThat(Client.await(client.exists("/twin", false))).isEmpty();
     }
@@ -145,6 +148,32 @@ final class SubtreeTransferTest {
                         .body())
                 .contains("NO_AUTH");
         assertThat(Client.await(client.getAllChildrenNumber("/closed"))).isEqualTo(2);
+    }
+
+    @Test
+    void thePagesLeaveOutAndReportWhatTheyMayNotRead() throws Exception {
+        create("/part", new byte[0], Acl.OPEN);
+        create("/part/denied", new byte[0], List.of(new Acl(Acl.ALL, new Identity("digest", "owner:hash"))));
+        create("/part/open", new byte[0], Acl.OPEN);
+        assertThat(succeeded("GET", "export?path=/part&partial=true", ""))
+                .contains("\"omitted\" : 1", "[ \"/part/denied\" ]", "/part/open");
+        assertThat(succeeded("POST", "copy?path=/part&to=/rest&partial=true", ""))
+                .contains("\"count\" : 2", "\"omitted\" : 1");
+        assertThat(succeeded("PUT", "acl?path=/part&below=true&partial=true", "world:anyone:cdra"))
+                .contains("\"count\" : 2", "/part/denied");
+        assertThat(send("POST", "move?path=/part&to=/away&partial=true", BodyPublishers.noBody())
+                        .body())
+                .contains("NO_AUTH");
+        assertThat(succeeded("DELETE", "subtree?path=/part&partial=true", "")).contains("\"count\" : 3");
+    }
+
+    @Test
+    void aReadOnlySubtreeIsImportedWithItsCounter() throws Exception {
+        succeeded("POST", "import?path=/frozen", """
+                {"path": "/a", "znodes": [{"path": "/a", "acl": ["world:anyone:r"], "counter": 5}, {"path": "/a/b"}]}
+                """);
+        assertThat(succeeded("GET", "export?path=/frozen", ""))
+                .contains("[ \"world:anyone:r\" ]", "\"counter\" : 5", "/frozen/b");
     }
 
     @Test

@@ -5,7 +5,6 @@ import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.command.CommandException;
 import io.quorate.command.Sentences;
-import io.quorate.protocol.client.Response;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.ShellSession;
@@ -13,11 +12,14 @@ import io.quorate.subtree.ExportedZnode;
 import io.quorate.subtree.MultiPipeline;
 import io.quorate.subtree.Omissions;
 import io.quorate.subtree.Pipeline;
+import io.quorate.subtree.SubtreeCopy;
+import io.quorate.subtree.TemporaryAcls;
 import io.quorate.subtree.ZnodeCopy;
 import io.quorate.subtree.ZnodePaths;
 import io.quorate.subtree.ZnodeReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// The commands that copy and move a subtree. ZooKeeper's command line does not have them.
@@ -58,7 +60,13 @@ final class CopyCommands {
         try (ZnodeLocation from = ZnodeLocation.of(arguments, 0, "/", shell);
                 ZnodeLocation to = ZnodeLocation.of(arguments, 1, from.path(), shell)) {
             refuseBelowItself(from, to);
-            Counts copied = copyAll(from, to, arguments.has("f"), shell.omissions());
+            TemporaryAcls acls = new TemporaryAcls(to.client());
+            Counts copied;
+            try {
+                copied = copyAll(from, to, arguments.has("f"), acls, shell.omissions());
+            } finally {
+                acls.restoreAll();
+            }
             new Output(shell)
                     .done(
                             "Copied " + copied.text(),
@@ -70,7 +78,8 @@ final class CopyCommands {
         }
     }
 
-    private static Counts copyAll(ZnodeLocation from, ZnodeLocation to, boolean overwrites, Omissions omissions)
+    private static Counts copyAll(
+            ZnodeLocation from, ZnodeLocation to, boolean overwrites, TemporaryAcls acls, Omissions omissions)
             throws InterruptedException {
         ZnodeReader reader = new ZnodeReader(from.client(), from.path(), ZnodeReader.Scope.COPIES, omissions);
         Pipeline pipeline = new Pipeline();
@@ -81,8 +90,16 @@ final class CopyCommands {
                 ephemerals++;
                 continue;
             }
-            ExportedZnode copy = znode.at(ZnodePaths.moved(znode.path(), from.path(), to.path()));
-            if (copied.get() == 0) {
+            ExportedZnode wanted = znode.at(ZnodePaths.moved(znode.path(), from.path(), to.path()));
+            acls.restoreOutside(wanted.path(), pipeline);
+            Optional<ExportedZnode> wide = acls.widen(wanted, znode.permissionsToFill(), pipeline);
+            if (wide.isPresent()) {
+                // It is sent alone, so that the count shows whether it was written.
+                pipeline.finish();
+            }
+            ExportedZnode copy = wide.orElse(wanted);
+            long before = copied.getAndIncrement();
+            if (before == 0) {
                 // Nothing else is copied unless the top succeeds.
                 pipeline.send(() -> copy.create(to.client()), 0, e -> {
                     if (e.is(Failure.NO_NODE)) {
@@ -101,7 +118,12 @@ final class CopyCommands {
                     }
                 });
             }
-            copied.incrementAndGet();
+            if (wide.isPresent()) {
+                pipeline.finish();
+                if (copied.get() > before) {
+                    acls.onWritten(wanted);
+                }
+            }
         }
         pipeline.finish();
         return new Counts(copied.get(), ephemerals);
@@ -135,7 +157,7 @@ final class CopyCommands {
         String to = arguments.path(1);
         refuseBelowItself(new ZnodeLocation(shell.client(), null, from), new ZnodeLocation(shell.client(), null, to));
         List<ZnodeCopy> copies = readAll(from, shell);
-        List<Response.Result> unused = shell.await(shell.client().multi(ZnodeCopy.moveRequests(copies, from, to)));
+        new SubtreeCopy(shell.client(), copies, from, to).move();
         new Output(shell)
                 .done(
                         "Moved " + Sentences.count(copies.size(), "znode"),

@@ -11,6 +11,7 @@ import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.ExitCode;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.Omissions;
+import io.quorate.subtree.TemporaryAcls;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
@@ -78,6 +79,9 @@ final class Failures {
                         shell);
             }
             return e.exitCode();
+        } catch (TemporaryAcls.NotRestoredException e) {
+            print("ACL_NOT_RESTORED", null, String.valueOf(e.getMessage()), shell);
+            return ExitCode.FAILED;
         } catch (RequestException e) {
             Failure failure = e.failure();
             String message = shell.isZkCli() ? FailureText.forZkCli(e) : FailureText.of(e);

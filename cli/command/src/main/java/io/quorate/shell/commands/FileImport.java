@@ -15,11 +15,12 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /// One run of `import`. It reads the file several times, so the file may have any size.
 final class FileImport {
     private interface Visitor {
-        void visit(ExportedZnode znode) throws InterruptedException;
+        void visit(ExportedZnode znode, @Nullable ExportedZnode next) throws InterruptedException;
     }
 
     private final Arguments arguments;
@@ -69,7 +70,7 @@ final class FileImport {
     private void from(Path file) throws IOException, InterruptedException {
         // The whole file is checked before anything is changed.
         progress.show(() -> "Checking the file: %,d znodes".formatted(visited.get()));
-        String from = read(file, znode -> hasCounters |= znode.counter() >= 0);
+        String from = read(file, (znode, next) -> hasCounters |= znode.counter() >= 0);
         long total = visited.get();
         String to = arguments.count() > 1 ? arguments.path(1) : from;
         SubtreeImport run = new SubtreeImport(shell.client(), from, to, arguments.has("f"));
@@ -83,10 +84,12 @@ final class FileImport {
                 throw Failures.explained("The parent of " + to + " does not exist. Create it first.", e);
             }
             throw e.is(Failure.NODE_EXISTS) ? CopyCommands.existsAlready(e) : e;
+        } finally {
+            run.restoreAcls();
         }
         if (hasCounters) {
             show("Restoring sequence numbers", total);
-            read(file, run::raiseCounter);
+            read(file, (znode, next) -> run.raiseCounter(znode));
         }
         progress.hide();
         new Output(shell)
@@ -107,8 +110,11 @@ final class FileImport {
     private String read(Path file, Visitor visitor) throws IOException, InterruptedException {
         try (InputStream in = Files.newInputStream(file)) {
             ExportReader reader = new ExportReader(in, arguments.word(0), Long.MAX_VALUE, true);
-            for (ExportedZnode znode = reader.next(); znode != null; znode = reader.next()) {
-                visitor.visit(znode);
+            ExportedZnode znode = reader.next();
+            while (znode != null) {
+                ExportedZnode next = reader.next();
+                visitor.visit(znode, next);
+                znode = next;
                 visited.incrementAndGet();
             }
             return reader.path();

@@ -34,6 +34,7 @@ public final class FourLetterWord {
 
     /// Blocks for at most about twice `timeoutMillis` for each address of the host.
     ///
+    /// @param word with its argument, one character for each byte
     /// @param tls null if the port does not expect TLS
     /// @throws IOException if no server replies in time
     static String ask(ServerAddress server, String word, int timeoutMillis, @Nullable Tls tls) throws IOException {
@@ -46,7 +47,7 @@ public final class FourLetterWord {
                 connected = true;
                 socket.setSoTimeout(timeoutMillis);
                 Socket used = tls == null ? socket : tls.over(socket, server);
-                used.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
+                used.getOutputStream().write(word.getBytes(StandardCharsets.ISO_8859_1));
                 InputStream in = tls == null ? awaitPlainReply(socket, timeoutMillis) : used.getInputStream();
                 return new String(in.readNBytes(MAX_REPLY_BYTES), StandardCharsets.UTF_8);
             } catch (IOException e) {

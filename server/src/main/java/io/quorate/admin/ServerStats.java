@@ -50,6 +50,11 @@ public interface ServerStats {
 
     Configured configured();
 
+    /// The URL of the HTTP commands, with the address and the port that are bound; empty if there is none.
+    default String adminUrl() {
+        return "";
+    }
+
     /// Returns the settings that a reload has changed, except those that {@link #configured} reports.
     default SortedMap<String, String> changedSettings() {
         return Collections.emptySortedMap();

@@ -7,8 +7,10 @@ import io.quorate.command.CommandException;
 import io.quorate.command.ServerOption;
 import io.quorate.command.Subcommand;
 import io.quorate.installation.LocalConfigs;
+import io.quorate.installation.ReportedAdminPort;
 import io.quorate.model.ServerId;
 import io.quorate.probe.Hosts;
+import io.quorate.probe.RunningServer;
 import io.quorate.runtime.configuration.ServerConfig;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,6 +32,8 @@ import picocli.CommandLine.Parameters;
             "Exit code 0: the server is the leader. 1: not so, or unknown. 2: invalid arguments."
         })
 public final class LeaderCommand extends Subcommand {
+    private static final int TIMEOUT_MILLIS = 3_000;
+
     @Parameters(
             arity = "0..1",
             paramLabel = "SERVER",
@@ -51,7 +55,7 @@ public final class LeaderCommand extends Subcommand {
     @Option(
             names = "--admin",
             paramLabel = "[https://]HOST:PORT",
-            description = "The admin port of any server (default: that of a server on this machine, or port 8080).")
+            description = "The admin port of any server (default: of a server on this machine, from envi, or 8080).")
     private @Nullable String admin;
 
     @Option(
@@ -219,6 +223,14 @@ public final class LeaderCommand extends Subcommand {
             // A password must not cross the network in plain text if the user has asked for TLS.
             boolean https = request.sessions().probe().requiresTls() && !Hosts.isThisMachine(host);
             var port = new AdminPort(https, new ServerAddress(host, defaultAdminPort), AdminPort.DEFAULT_PATH, null);
+            RunningServer server =
+                    contact.server().askAlso("envi", request.sessions().probe(), TIMEOUT_MILLIS);
+            ReportedAdminPort reported = ReportedAdminPort.of(server).orElse(null);
+            if (reported != null) {
+                port = new AdminPort(https || reported.https(), reported.address(), reported.commandsPath(), null);
+            } else if (ReportedAdminPort.isKnown(server)) {
+                continue;
+            }
             try {
                 if (client(request, port).belongsTo(contact)) {
                     return port;
@@ -229,8 +241,8 @@ public final class LeaderCommand extends Subcommand {
         }
         throw problem != null
                 ? problem
-                : new CommandException("No admin port of this ensemble was found on this machine or at port "
-                        + defaultAdminPort + ". By default a server opens it for its own machine only: run this command"
+                : new CommandException("No admin port of this ensemble was found that this machine can reach."
+                        + " By default a server opens it for its own machine only: run this command"
                         + " there, with --config ZOO_CFG. Or name it with --admin HOST:PORT. If it is off, remove"
                         + " admin.enableServer=false and restart that server.");
     }

@@ -45,11 +45,13 @@ final class ConfigTexts {
                 # The super user's password is in the operator's client.properties.
                 DigestAuthenticationProvider.superDigest=%s
 
-                # Metrics for Prometheus, the console, and the words that quorate doctor sends.
+                # Metrics for Prometheus, and the console.
                 metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider
                 metricsProvider.httpPort=%d
                 admin.serverPort=%d
-                4lw.commands.whitelist=srvr,mntr,conf,envi,hash,ruok,isro
+                # For the commands of quorate. Every client can send these words, and sees addresses and busy paths.
+                # cons, dump and wchc add details to top, but list session ids, with which a client can take over a session.
+                4lw.commands.whitelist=srvr,mntr,conf,envi,hash,ruok,isro,stat,hotp,sess
                 %s""".formatted(
                         self.id(),
                         self.name(),

@@ -24,6 +24,7 @@ public final class ApacheAdminServer {
     private static final int MAX_BYTES = 1 << 20;
 
     private static final String DEFAULT_PORT = "8080";
+    private static final Pattern CLIENT_PORT = Pattern.compile("\"client_port\"\\s*:\\s*(-?\\d+)");
     private static final Pattern RECORD = Pattern.compile("\\{[^{}]*}");
     private static final Pattern ZXID = Pattern.compile("\"zxid\"\\s*:\\s*(\\d{1,18})\\b");
     private static final Pattern DIGEST = Pattern.compile("\"digest\"\\s*:\\s*(-?\\d{1,19})\\b");
@@ -40,12 +41,23 @@ public final class ApacheAdminServer {
     }
 
     private static RunningServer withDigests(RunningServer server, List<ConfiguredServer> configurations) {
-        String page = get(server.address(), configurations, "hash");
+        if (configurations.isEmpty() && !ownsPort(server)) {
+            return server;
+        }
+        String page = get(server, configurations, "hash");
         String digests = RECORD.matcher(page)
                 .results()
                 .map(found -> digest(found.group()))
                 .collect(Collectors.joining());
         return digests.isEmpty() ? server : server.with("hash", digests);
+    }
+
+    /// The port may be that of another server on the same host, whose digests differ.
+    private static boolean ownsPort(RunningServer server) {
+        String own = server.setting("clientPort")
+                .orElse(Integer.toString(server.address().port()));
+        Matcher named = CLIENT_PORT.matcher(get(server, List.of(), "configuration"));
+        return named.find() && named.group(1).equals(own);
     }
 
     private static String digest(String record) {
@@ -57,16 +69,26 @@ public final class ApacheAdminServer {
     }
 
     /// The headers and body of the reply to a command; empty if there is none.
-    public static String get(ServerAddress server, List<ConfiguredServer> configurations, String command) {
-        String port = port(server, configurations);
-        if (!port.matches("\\d{1,5}")) {
-            return "";
+    public static String get(RunningServer server, List<ConfiguredServer> configurations, String command) {
+        if (ReportedAdminPort.isKnown(server) || (server.isQuorate() && configurations.isEmpty())) {
+            return ReportedAdminPort.of(server)
+                    .filter(port -> !port.https())
+                    .map(port -> get(port.address().host(), port.address().port(), port.commandsPath() + "/" + command))
+                    .orElse("");
         }
+        // No word of ZooKeeper names the port.
+        String port = port(server.address(), configurations);
+        return port.matches("\\d{1,5}")
+                ? get(server.address().host(), Integer.parseInt(port), "/commands/" + command)
+                : "";
+    }
+
+    private static String get(String host, int port, String path) {
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(server.host(), Integer.parseInt(port)), CONNECT_MILLIS);
+            socket.connect(new InetSocketAddress(host, port), CONNECT_MILLIS);
             socket.setSoTimeout(ANSWER_MILLIS);
             socket.getOutputStream()
-                    .write(("GET /commands/" + command + " HTTP/1.0\r\nHost: " + server.host() + "\r\n\r\n")
+                    .write(("GET " + path + " HTTP/1.0\r\nHost: " + host + "\r\n\r\n")
                             .getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1);
         } catch (IOException | IllegalArgumentException ignored) {

@@ -1,10 +1,12 @@
 package io.quorate.launch;
 
+import io.quorate.admin.conditions.ConditionJson;
 import io.quorate.client.ServerAddress;
 import io.quorate.command.ClientOption;
 import io.quorate.command.CommandException;
 import io.quorate.command.ServerOption;
 import io.quorate.command.Subcommand;
+import io.quorate.conditions.ConditionQuery;
 import io.quorate.ensemble.ServerName;
 import io.quorate.ensemble.ServerSessions;
 import io.quorate.ensemble.StopCheck;
@@ -14,6 +16,7 @@ import io.quorate.probe.RunningServer;
 import io.quorate.runtime.failover.StopVerdict;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -26,12 +29,13 @@ import picocli.CommandLine.Option;
         name = "status",
         description = {
             "Shows the servers of a running ensemble.",
-            "Exit code 0: one of them is the leader or standalone; with --all, also each of them serves clients and"
-                    + " none is behind; with --can-stop, that server can stop. 1: not so, or unknown. 2: invalid"
-                    + " arguments."
+            "Exit code 0: one of them is the leader or standalone; with --all, also each of them serves clients,"
+                    + " none is behind, and no other voter is missing; with --can-stop, that server can stop."
+                    + " 1: not so, or unknown. 2: invalid arguments."
         })
 public final class StatusCommand extends Subcommand {
     private static final int WIDTH = 200;
+    private static final int TIMEOUT_MILLIS = 3_000;
 
     /// Under load, servers are always a few txns apart. One that has not caught up by then is behind.
     private static final int CATCH_UP_ROUNDS = 10;
@@ -44,7 +48,9 @@ public final class StatusCommand extends Subcommand {
     @Mixin
     private ClientOption client = new ClientOption();
 
-    @Option(names = "--all", description = "Return 1 also if a server does not serve clients, or is behind.")
+    @Option(
+            names = "--all",
+            description = "Return 1 also if a server does not serve clients, or is behind, or if any voter is missing.")
     private boolean all;
 
     @Option(names = "--json", description = "Print each server, or the answer, as a JSON object on one line.")
@@ -111,11 +117,12 @@ public final class StatusCommand extends Subcommand {
         }
     }
 
-    /// Whether all servers serve, and soon reach the highest zxid of the first sample.
+    /// Whether all servers serve, and soon reach the highest zxid of the first sample, and the leader has all voters.
     private boolean areSynchronized(List<ServerAddress> addresses, Probe probe, List<RunningServer> first)
             throws InterruptedException {
         Zxid wanted = RunningServer.highestZxid(first);
         List<RunningServer> replies = first;
+        ConditionQuery conditions = new ConditionQuery();
         for (int round = 1; ; round++) {
             String missing =
                     names(replies, status -> !status.state().serving() && status.state() != ServerStatus.State.REFUSED);
@@ -128,16 +135,36 @@ public final class StatusCommand extends Subcommand {
             if (replies.stream().anyMatch(RunningServer::refuses)) {
                 return false;
             }
-            if (behind.isEmpty()) {
+            Optional<String> problem = behind.isEmpty()
+                    ? replies.stream()
+                            .filter(server -> server.is("leader"))
+                            .findFirst()
+                            .flatMap(leader -> missingVoters(conditions.ask(leader, probe), probe))
+                    : Optional.of("Behind: " + behind);
+            if (problem.isEmpty()) {
                 return true;
             }
             if (round == CATCH_UP_ROUNDS) {
-                warn("Behind: " + behind);
+                warn(problem.get());
                 return false;
             }
             TimeUnit.MILLISECONDS.sleep(ROUND_MILLIS);
             replies = RunningServer.askBriefly(addresses, probe);
         }
+    }
+
+    /// Asks the leader, as `--server` may omit voters, and their client ports may be unknown or out of reach.
+    private static Optional<String> missingVoters(RunningServer leader, Probe probe) {
+        List<String> ids = ConditionJson.votersOutOfSync(leader.reply(ConditionJson.WORD));
+        if (!ids.isEmpty()) {
+            return Optional.of("Voters that are not in sync with the leader: " + String.join(", ", ids));
+        }
+        // ZooKeeper and earlier releases report only a number.
+        RunningServer counts = leader.askAlso("conf", probe, TIMEOUT_MILLIS).askAlso("mntr", probe, TIMEOUT_MILLIS);
+        long inSync = 1 + (long) counts.metric("synced_followers").orElse(Integer.MAX_VALUE);
+        return inSync < counts.voters()
+                ? Optional.of("Only " + inSync + " of " + counts.voters() + " voters are in sync.")
+                : Optional.empty();
     }
 
     private static String names(List<RunningServer> replies, Predicate<ServerStatus> condition) {

@@ -14,7 +14,6 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,9 +24,9 @@ import picocli.CommandLine.Option;
         description = {
             "Shows the activity of a running ensemble: roles, requests, latencies and lag of each server, its clients and"
                     + " sessions, and the busiest paths. Press ? for the keys.",
-            "With --count, or if the output is not a terminal, it prints samples as plain lines.",
-            "The servers must allow mntr for most numbers; hotp for paths; cons, dump, wchc and envi for details"
-                    + " (4lw.commands.whitelist)."
+            "With --count, or if the output is not a terminal, it prints samples as plain lines, the first after a second.",
+            "The servers must allow mntr for most numbers; hotp for paths; stat for clients; cons, dump, wchc and"
+                    + " envi for details (4lw.commands.whitelist)."
         })
 public final class TopCommand extends Subcommand {
     @Mixin
@@ -70,21 +69,28 @@ public final class TopCommand extends Subcommand {
 
     private void printSamples(List<ServerAddress> addresses, Probe probe, int delay) throws InterruptedException {
         ConditionQuery conditions = new ConditionQuery();
-        EnsembleSample before = null;
+        // A rate needs two samples, so the first is not printed.
+        EnsembleSample before = sample(addresses, probe, conditions);
         for (int i = 1; count <= 0 || i <= count; i++) {
-            List<RunningServer> replies = RunningServer.ask(addresses, probe);
-            EnsembleSample now = new EnsembleSample(
-                    System.nanoTime(),
-                    replies.stream().map(reply -> conditions.ask(reply, probe)).toList());
+            EnsembleSample now = before;
+            if (i > 1 || before.servers().stream().anyMatch(RunningServer::isServing)) {
+                TimeUnit.SECONDS.sleep(i == 1 ? 1 : delay);
+                now = sample(addresses, probe, conditions);
+            }
             print(now, before);
             before = now;
-            if (i != count) {
-                TimeUnit.SECONDS.sleep(delay);
-            }
         }
     }
 
-    private void print(EnsembleSample now, @Nullable EnsembleSample before) {
+    private static EnsembleSample sample(List<ServerAddress> addresses, Probe probe, ConditionQuery conditions)
+            throws InterruptedException {
+        List<RunningServer> replies = RunningServer.ask(addresses, probe);
+        return new EnsembleSample(
+                System.nanoTime(),
+                replies.stream().map(reply -> conditions.ask(reply, probe)).toList());
+    }
+
+    private void print(EnsembleSample now, EnsembleSample before) {
         say(TimeText.of(LocalTime.now(ZoneId.systemDefault())));
         now.lines(before).forEach(this::say);
         now.pathLines().forEach(this::say);

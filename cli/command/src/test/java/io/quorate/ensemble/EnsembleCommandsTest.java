@@ -3,9 +3,13 @@ package io.quorate.ensemble;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.client.ServerAddress;
 import io.quorate.command.CommandRun;
 import io.quorate.command.ThreeServers;
+import io.quorate.installation.ApacheAdminServer;
 import io.quorate.launch.StatusCommand;
+import io.quorate.probe.Probe;
+import io.quorate.probe.RunningServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -67,8 +71,13 @@ final class EnsembleCommandsTest {
 
             int leader = servers.leader();
             int gone = leader == 1 ? 2 : 1;
+            CommandRun.of(new StatusCommand(), "--all", "-s", servers.address(leader))
+                    .succeeded();
             servers.stop(gone);
             servers.awaitInSync();
+            assertThat(CommandRun.of(new StatusCommand(), "--all", "-s", servers.address(leader))
+                            .refused())
+                    .contains("not in sync with the leader: " + gone);
             assertThat(canStop(all, gone, "--json", "--wait", 60).succeeded())
                     .startsWith("{\"can_stop\":true,\"verdict\":\"yes\",\"reason\":\"A quorum remains")
                     .contains("\"server_id\":" + gone + ",\"in_sync\":[");
@@ -155,6 +164,23 @@ final class EnsembleCommandsTest {
             assertThat(leader(port, first, "--config", config, "--auth", "alice:wonder")
                             .succeeded())
                     .startsWith("Server " + first + " is the leader now");
+        }
+    }
+
+    @Test
+    void theServersAreAskedForTheirAdminPorts() throws Exception {
+        try (ThreeServers servers = new ThreeServers(directory, "4lw.commands.whitelist=envi\nadmin.commandURL=/zk\n")
+                        .withDefaultAccess()
+                        .start()
+                        .awaitInSync();
+                Socket closed = ThreeServers.closedPort()) {
+            RunningServer second = RunningServer.ask(ServerAddress.parse(servers.address(2)), Probe.PLAIN);
+            assertThat(ApacheAdminServer.get(second, List.of(), "configuration"))
+                    .contains("\"server_id\" : 2")
+                    .containsIgnoringCase("\ndate: ");
+            assertThat(leader(closed.getLocalPort(), servers.leader() % 3 + 1, "-s", servers.connectString())
+                            .succeeded())
+                    .contains("is the leader now");
         }
     }
 

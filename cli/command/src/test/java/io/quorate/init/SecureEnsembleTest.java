@@ -10,14 +10,18 @@ import io.quorate.client.ClientSettings;
 import io.quorate.client.ConnectString;
 import io.quorate.client.CreateMode;
 import io.quorate.client.RequestException;
+import io.quorate.client.ServerAddress;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.CommandRun;
 import io.quorate.doctor.DoctorCommand;
 import io.quorate.launch.StatusCommand;
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
+import io.quorate.probe.Probe;
 import io.quorate.runtime.Server;
 import io.quorate.runtime.configuration.ConfigReader;
+import io.quorate.shell.Outcome;
+import io.quorate.top.TopCommand;
 import io.quorate.transport.tls.KeyFile;
 import io.quorate.transport.tls.KeyMaterial;
 import java.io.IOException;
@@ -151,6 +155,7 @@ final class SecureEnsembleTest {
             assertThatThrownBy(() -> create(app, "/app")).isInstanceOf(RequestException.class);
             assertThat(create(superUser, "/app")).isEqualTo("/app");
             assertThat(create(app, "/app/own")).isEqualTo("/app/own");
+            assertToolsSee(app, operator);
         }
         assertThat(CommandRun.of(new BackupCommand(), temporary.resolve("backups"), "--server", address(), operator)
                         .succeeded())
@@ -164,6 +169,28 @@ final class SecureEnsembleTest {
         checkTrusts(ofServers, conf("server.pem"));
         assertThatThrownBy(() -> checkTrusts(ofServers, file("clients/app/client.pem")))
                 .isInstanceOf(CertificateException.class);
+    }
+
+    private void assertToolsSee(Client app, String operator) throws Exception {
+        assertThat(CommandRun.of(new TopCommand(), "--server", address(), operator, "--count", 1)
+                        .succeeded())
+                .containsPattern("leader +0x\\w+ +0 +\\d")
+                .contains("writes/s", "/app");
+        String session = app.sessionId().toString();
+        assertThat(Outcome.ofQuorate(
+                                address(),
+                                "--client-configuration",
+                                file("operator/client.properties").toString(),
+                                "who",
+                                session)
+                        .out())
+                .contains("client   127.");
+
+        Probe probe = ClientConfiguration.read(file("clients/app/client.properties"), Map.of())
+                .probe();
+        for (String word : List.of("stat", "hotp", "cons", "dump", "wchc", "wchp", "sess" + "\0".repeat(8))) {
+            assertThat(probe.ask(ServerAddress.parse(address()), word, 60_000)).doesNotContain(session);
+        }
     }
 
     private void assertSecretsAreKept() throws Exception {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// What one run of a shell left behind.
-record Outcome(String out, String err, int exitCode) {
+public record Outcome(String out, String err, int exitCode) {
     /// Runs our shell as `zkCli.sh` would.
     static Outcome of(String... arguments) throws IOException, InterruptedException {
         return of(ShellStyle.ZOOKEEPER, arguments);
@@ -25,7 +25,7 @@ record Outcome(String out, String err, int exitCode) {
     }
 
     /// Runs `quorate shell` with this server.
-    static Outcome ofQuorate(String server, String... words) throws IOException, InterruptedException {
+    public static Outcome ofQuorate(String server, String... words) throws IOException, InterruptedException {
         return of(
                 ShellStyle.QUORATE,
                 Stream.concat(Stream.of("--server", server), Stream.of(words)).toArray(String[]::new));

@@ -14,6 +14,9 @@ public final class FourLetters {
     /// The letters `stmk`.
     private static final int SET_TRACE_MASK = 0x73746d6b;
 
+    /// The letters `sess`.
+    private static final int SESSION = 0x73657373;
+
     private FourLetters() {}
 
     /// Whether these bytes are four lower-case letters, or what telnet sends on Ctrl-C.
@@ -29,7 +32,7 @@ public final class FourLetters {
 
     /// How many bytes follow the word.
     public static int argumentBytes(int bytes) {
-        return bytes == SET_TRACE_MASK ? Long.BYTES : 0;
+        return bytes == SET_TRACE_MASK || bytes == SESSION ? Long.BYTES : 0;
     }
 
     /// @param argument the bytes after the word

@@ -22,6 +22,10 @@ public final class ConditionJson {
     /// The field with the list, in `/health` and in the reply to the word.
     public static final String LIST = "conditions";
 
+    /// The field of the reply with the voters that are not in sync, if there are any. Unlike a condition, it has no
+    /// delay.
+    public static final String OUT_OF_SYNC = "voters_out_of_sync";
+
     private static final JsonFactory FACTORY = new JsonFactory();
 
     /// A template of another server is formatted here, so it may contain nothing but `%s` and `%%`.
@@ -76,6 +80,17 @@ public final class ConditionJson {
             return Optional.of(conditions);
         } catch (IOException | IllegalArgumentException ignored) {
             return Optional.empty();
+        }
+    }
+
+    /// The ids in {@link #OUT_OF_SYNC}; empty if `reply` lacks that field.
+    public static List<String> votersOutOfSync(String reply) {
+        try (JsonParser parser = FACTORY.createParser(reply)) {
+            parser.nextToken();
+            List<?> ids = field(read(parser), OUT_OF_SYNC, List.class);
+            return ids.stream().map(Object::toString).toList();
+        } catch (IOException ignored) {
+            return List.of();
         }
     }
 

@@ -128,7 +128,7 @@ public record EnsembleCheck(
     }
 
     /// Empty if the leader does not report who is in sync.
-    private static List<ServerId> votersOutOfSync(Status status) {
+    public static List<ServerId> votersOutOfSync(Status status) {
         return status.config().voterIds().stream()
                 .filter(voter -> !status.inSync().isEmpty() && !status.inSync().contains(voter))
                 .toList();

@@ -9,9 +9,11 @@ import io.quorate.admin.ServerStats;
 import io.quorate.admin.conditions.Condition;
 import io.quorate.admin.conditions.ConditionJson;
 import io.quorate.admin.conditions.ConditionKind;
+import io.quorate.admin.conditions.EnsembleCheck;
 import io.quorate.admin.metrics.Monitor;
 import io.quorate.metrics.Sizes;
 import io.quorate.model.ServerId;
+import io.quorate.model.SessionId;
 import io.quorate.protocol.client.FourLetters;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.SessionsAndWatches;
@@ -19,6 +21,7 @@ import io.quorate.replica.Status;
 import io.quorate.transport.clients.FourLetterWords;
 import io.quorate.transport.clients.statistics.Connections;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -34,8 +37,11 @@ public final class FourLetterAnswers implements FourLetterWords {
 
     private static final String READ_ONLY = "READ-ONLY mode; serving only read-only clients\n";
 
-    /// The only word with an argument: the mask.
+    /// Its argument is the mask.
     private static final String SET_TRACE_MASK = "stmk";
+
+    /// Its argument is a session id. Unlike `cons`, it reveals no other id: a session's password follows from its id.
+    private static final String SESSION = "sess";
 
     public static final Set<String> KNOWN = Set.of(
             ConditionJson.WORD,
@@ -51,6 +57,7 @@ public final class FourLetterAnswers implements FourLetterWords {
             "isro",
             "mntr",
             "ruok",
+            SESSION,
             "srst",
             "srvr",
             "stat",
@@ -88,7 +95,9 @@ public final class FourLetterAnswers implements FourLetterWords {
 
     @Override
     public @Nullable String answer(String command, Connections connections) {
-        String word = command.startsWith(SET_TRACE_MASK + " ") ? SET_TRACE_MASK : command;
+        String word = command.startsWith(SET_TRACE_MASK + " ") || command.startsWith(SESSION + " ")
+                ? command.substring(0, 4)
+                : command;
         if (!KNOWN.contains(word)) {
             return null;
         }
@@ -116,8 +125,11 @@ public final class FourLetterAnswers implements FourLetterWords {
             case "mntr" -> monitor(connections);
             case ConditionJson.WORD -> conditions();
             case "conf" -> configuration();
-            case "envi" -> "Environment:\n" + assignments(Environment.values(stats.version()));
+            case "envi" ->
+                "Environment:\n" + assignments(Environment.values(stats.version())) + "admin.url=" + stats.adminUrl()
+                        + "\n";
             case "cons" -> lines(connections.rows(), ConnectionLine::full) + "\n";
+            case SESSION -> connectionOf(command, connections);
             case "wchs" -> watches();
             case "hash" -> digests(status);
             case "hotp" -> HotPathList.text(stats);
@@ -137,6 +149,14 @@ public final class FourLetterAnswers implements FourLetterWords {
             case "wchp" -> withSessionsAndWatches(listing -> WatchTable.text(WatchTable.byPath(listing.watches())));
             default -> throw new IllegalStateException(word + " is known, but has no answer");
         };
+    }
+
+    private static String connectionOf(String command, Connections connections) {
+        List<Connections.Row> rows = connections.rows().stream()
+                .filter(row -> !row.session().equals(SessionId.NONE)
+                        && command.equals(SESSION + " " + row.session().value()))
+                .toList();
+        return lines(rows, ConnectionLine::full) + "\n";
     }
 
     private String withSessionsAndWatches(Function<SessionsAndWatches, String> answer) {
@@ -181,7 +201,14 @@ public final class FourLetterAnswers implements FourLetterWords {
                 .map(condition -> showsDetail(condition) ? condition : condition.withoutDetail())
                 .map(ConditionJson::translatable)
                 .toList();
-        return Json.of(new Fields().with(ConditionJson.LIST, shown)) + "\n";
+        Fields reply = new Fields().with(ConditionJson.LIST, shown);
+        List<ServerId> absent = EnsembleCheck.votersOutOfSync(stats.status());
+        if (!absent.isEmpty()) {
+            reply.with(
+                    ConditionJson.OUT_OF_SYNC,
+                    absent.stream().map(ServerId::value).toList());
+        }
+        return Json.of(reply) + "\n";
     }
 
     /// Details need `cond` itself on the whitelist, or a word that shows the same sort of thing.

@@ -3,6 +3,7 @@ package io.quorate.runtime.http;
 import io.quorate.admin.conditions.CertificatesInUse.Port;
 import io.quorate.admin.metrics.Prometheus;
 import io.quorate.admin.metrics.QuantileWindow;
+import io.quorate.model.HostPort;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.configuration.TlsKeys;
 import io.quorate.runtime.lifecycle.BackgroundTimer;
@@ -59,6 +60,9 @@ public record AdminPorts(ShutdownSequence shutdown) {
                     admin.port(),
                     stats.certificates().watch(Port.ADMIN, encryption(admin.tls())),
                     admin.token() == null ? adminPages : new TokenAuthenticator(admin.token(), adminPages));
+            String scheme = admin.tls() == null || admin.tls().alsoPlain() ? "http://" : "https://";
+            bound.ifPresent(
+                    port -> stats.setAdminUrl(scheme + new HostPort(admin.host(), port) + admin.commandsPath()));
             bound.ifPresent(port -> whenReady.execute(() -> LOG.info(
                     "Started AdminServer on address {}, port {} and command URL {}",
                     admin.host(),

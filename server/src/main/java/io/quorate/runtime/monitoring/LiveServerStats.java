@@ -86,6 +86,7 @@ public final class LiveServerStats implements ServerStats {
     private volatile Sizes proposalSizes = Sizes.NONE;
     private final DiskCondition diskCondition = new DiskCondition();
     private volatile Zxid knownCommitted = Zxid.ZERO;
+    private volatile String adminUrl = "";
     private volatile int clientPort = -1;
     private volatile int secureClientPort = -1;
     private volatile @Nullable ClientListener clients;
@@ -162,6 +163,15 @@ public final class LiveServerStats implements ServerStats {
     /// Records the client port after a reconfiguration; -1 for none.
     public void setClientPort(int port) {
         clientPort = port;
+    }
+
+    public void setAdminUrl(String url) {
+        adminUrl = url;
+    }
+
+    @Override
+    public String adminUrl() {
+        return adminUrl;
     }
 
     public void setSecureClientPort(int port) {

@@ -14,8 +14,8 @@ public interface FourLetterWords {
     /// Returns the reply, or null for an unknown word, which closes the connection. Runs on its own thread, so
     /// it may wait for the replica.
     ///
-    /// @param word four lower-case letters, or {@link FourLetters#TELNET_CLOSE}; `stmk` is followed by a space and
-    ///     a number
+    /// @param word four lower-case letters, or {@link FourLetters#TELNET_CLOSE}; an argument follows after a
+    ///     space, as a decimal number
     /// @param connections a snapshot of this listener's connections
     @Nullable
     String answer(String word, Connections connections);

@@ -3,6 +3,7 @@ package io.quorate.transport.web;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
@@ -15,6 +16,8 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Instant;
+import java.util.Date;
 import java.util.concurrent.TimeUnit;
 
 /// Writes one reply. A reply that fits into one buffer has a `Content-Length`. A longer one is streamed in
@@ -92,6 +95,8 @@ final class WebOutput extends OutputStream {
     private void setHeaders(HttpHeaders headers) {
         response.headers().forEach(headers::set);
         headers.set(HttpHeaderNames.CONTENT_TYPE, response.type());
+        // quorate doctor compares clocks with it.
+        headers.set(HttpHeaderNames.DATE, DateFormatter.format(Date.from(Instant.now())));
         if (last) {
             headers.set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
         }

@@ -26,7 +26,7 @@ public final class ClockCheck {
         Map<String, Duration> ahead = new TreeMap<>();
         for (RunningServer server : servers) {
             if (server.answersAtAll()) {
-                date(ApacheAdminServer.get(server.address(), configurations, "ruok"))
+                date(ApacheAdminServer.get(server, configurations, "ruok"))
                         .ifPresent(there -> ahead.put(server.name(), Duration.between(Instant.now(), there)));
             }
         }

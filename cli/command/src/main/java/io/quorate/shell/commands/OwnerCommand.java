@@ -9,6 +9,8 @@ import io.quorate.command.CommandException;
 import io.quorate.model.Stat;
 import io.quorate.probe.ConnectionLine;
 import io.quorate.probe.FourLetterWord;
+import io.quorate.probe.Probe;
+import io.quorate.probe.RunningServer;
 import io.quorate.probe.ServerEntry;
 import io.quorate.shell.format.DataText;
 import io.quorate.shell.format.TimeText;
@@ -17,6 +19,8 @@ import io.quorate.shell.session.Command;
 import io.quorate.shell.session.ExitCode;
 import io.quorate.shell.session.ShellSession;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,7 +30,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// `who`: shows the client that owns an ephemeral znode. Requires that the servers allow `cons`.
+/// `who`: shows the client that owns an ephemeral znode. Requires that the servers allow `cons` or `sess`.
 final class OwnerCommand {
     private static final int TIMEOUT_MILLIS = 3000;
     private static final Pattern SESSION = Pattern.compile("0x[0-9a-fA-F]{1,16}");
@@ -46,7 +50,7 @@ final class OwnerCommand {
         List<String> silent = new ArrayList<>();
         for (ServerAddress server : servers(shell)) {
             try {
-                String reply = shell.probe().ask(server, "cons", TIMEOUT_MILLIS);
+                String reply = connections(server, session, shell.probe());
                 if (FourLetterWord.isNotAllowed(reply)) {
                     silent.add(server + " does not allow cons (4lw.commands.whitelist)");
                 }
@@ -77,6 +81,24 @@ final class OwnerCommand {
         return "0x" + Long.toHexString(stat.ephemeralOwner());
     }
 
+    /// The reply to `cons` or, if only that is allowed, to `sess`.
+    private static String connections(ServerAddress server, String session, Probe probe) throws IOException {
+        String all = probe.ask(server, "cons", TIMEOUT_MILLIS);
+        if (!FourLetterWord.isNotAllowed(all)) {
+            return all;
+        }
+        RunningServer running = RunningServer.askBriefly(server, probe, TIMEOUT_MILLIS);
+        byte[] id = ByteBuffer.allocate(Long.BYTES)
+                .putLong(Long.parseUnsignedLong(session.substring(2), 16))
+                .array();
+        String word = "sess" + new String(id, StandardCharsets.ISO_8859_1);
+        // ZooKeeper logs a warning for this word, and earlier releases close the connection.
+        String one = running.isQuorate()
+                ? running.askAlso(word, probe, TIMEOUT_MILLIS).reply(word)
+                : "";
+        return one.isEmpty() ? all : one;
+    }
+
     /// Returns the servers of the ensemble's configuration and of the connect string.
     private static Set<ServerAddress> servers(ShellSession shell) throws InterruptedException {
         Set<ServerAddress> servers = new LinkedHashSet<>();
@@ -85,10 +107,17 @@ final class OwnerCommand {
             String config = DataText.text(
                     shell.await(client.getData(EnsembleCommands.CONFIG, false)).data());
             boolean secure = shell.probe().requiresTls();
-            for (String address : secure ? secureAddresses(config) : EnsembleCommands.plainAddresses(config)) {
-                // A wildcard address does not identify the server.
-                if (!address.isBlank() && !address.startsWith("0.0.0.0:")) {
-                    servers.add(ServerAddress.parse(address.strip()));
+            for (ServerEntry entry : ServerEntry.in(config)) {
+                String address = secure ? entry.secureClientAddress() : entry.clientAddress();
+                // An address without a host stands for the host of its server.
+                String named = address.replaceFirst(
+                        "^(0\\.0\\.0\\.0:)?(?=\\d+$)", Matcher.quoteReplacement(entry.host() + ":"));
+                if (!named.equals(address)) {
+                    // The client may know that host by another name.
+                    servers.addAll(ConnectString.parse(shell.servers()).servers());
+                }
+                if (!named.isEmpty() && !named.startsWith("0.0.0.0:")) {
+                    servers.add(ServerAddress.parse(named));
                 }
             }
         } catch (RequestException | IllegalArgumentException ignored) {
@@ -98,14 +127,6 @@ final class OwnerCommand {
             servers.addAll(ConnectString.parse(shell.servers()).servers());
         }
         return servers;
-    }
-
-    /// An address without a host stands for the host of its server.
-    private static List<String> secureAddresses(String config) {
-        return ServerEntry.in(config).stream()
-                .map(server -> server.secureClientAddress()
-                        .replaceFirst("^(0\\.0\\.0\\.0:)?(?=\\d+$)", Matcher.quoteReplacement(server.host() + ":")))
-                .toList();
     }
 
     private static void print(String session, ConnectionLine owner, ServerAddress server, ShellSession shell) {

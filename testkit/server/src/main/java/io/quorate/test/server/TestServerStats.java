@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The statistics behind the four-letter words. A test server records no metrics, so many values are empty.
 record TestServerStats(InProcessServer server, Measurements measurements, AtomicLong traceMask) implements ServerStats {
-    private static final String WORD_WITH_ARGUMENT = "stmk";
+    private static final Set<String> WORDS_WITH_ARGUMENT = Set.of("stmk", "sess");
     private static final Path NO_PATH = Path.of("");
     private static final String VERSION = Version.current().line();
 
@@ -35,7 +35,7 @@ record TestServerStats(InProcessServer server, Measurements measurements, Atomic
         if (!server.config().fourLetterWords().contains("*")) {
             allowed.retainAll(server.config().fourLetterWords());
         }
-        allowed.remove(WORD_WITH_ARGUMENT);
+        allowed.removeAll(WORDS_WITH_ARGUMENT);
         return new FourLetterAnswers(allowed, stats).answer(word, stats.connections());
     }
 

@@ -51,7 +51,7 @@ final class ConfigTexts {
                 admin.serverPort=%d
                 # For the commands of quorate. Every client can send these words, and sees addresses and busy paths.
                 # cons, dump and wchc add details to top, but list session ids, with which a client can take over a session.
-                4lw.commands.whitelist=srvr,mntr,conf,envi,hash,ruok,isro,stat,hotp,sess
+                4lw.commands.whitelist=srvr,mntr,conf,envi,hash,ruok,isro,stat,hotp,load,sess
                 %s""".formatted(
                         self.id(),
                         self.name(),

@@ -50,18 +50,13 @@ public interface ServerStats {
 
     Configured configured();
 
-<<<<<<< HEAD
-    /// Returns the main reloadable settings and all that have changed, except those of {@link #configured}.
-    default SortedMap<String, String> reloadableSettings() {
-=======
     /// The URL of the HTTP commands, with the address and the port that are bound; empty if there is none.
     default String adminUrl() {
         return "";
     }
 
-    /// Returns the settings that a reload has changed, except those that {@link #configured} reports.
-    default SortedMap<String, String> changedSettings() {
->>>>>>> 48c3248ca7acf919a9fde25ad4daeabeb49f3c5d
+    /// Returns the main reloadable settings and all that have changed, except those of {@link #configured}.
+    default SortedMap<String, String> reloadableSettings() {
         return Collections.emptySortedMap();
     }
 

@@ -82,6 +82,37 @@ final class FairWritesTest {
     }
 
     @Test
+    void writesThroughAZooKeeperServerKeepTheirOrder() {
+        ensemble.txns.put(follower, new TxnLimits(1 << 20, 0, 1 << 20));
+        ensemble.restart(follower);
+        ensemble.awaitAllServing();
+        TestClient noisy = client("10.0.0.1", follower);
+        TestClient quiet = client("10.0.0.2", follower);
+
+        noisy.createMany(30);
+        quiet.create();
+        ensemble.network.deliverOneTrip();
+        awaitReplies();
+
+        assertThat(proposed).hasSize(31).endsWith(quiet.session);
+    }
+
+    @Test
+    void waitingWritesAreNotRepeatedWhenTheirServerReturnsToTheSameLeader() {
+        client("10.0.0.2", follower);
+        TestClient noisy = client("10.0.0.1", follower);
+        noisy.createMany(500);
+        ensemble.network.deliverOneTrip();
+
+        ensemble.network.breakLinksOf(follower);
+        awaitReplies();
+        ensemble.run(1000);
+
+        assertThat(proposed).hasSize(500);
+        assertThat(noisy.acknowledged).isEqualTo(noisy.createdPaths());
+    }
+
+    @Test
     void waitingWritesOfAHeldClientGoToTheNextLeaderOnceAndInOrder() {
         client("10.0.0.2", follower);
         TestClient noisy = client("10.0.0.1", follower);

@@ -25,6 +25,8 @@ public enum DisconnectReason {
     AUTH_FAILED,
     /// Authentication is required, and the client has not authenticated. It was sent an error.
     AUTH_MISSING,
+    /// An operator has asked for it.
+    OPERATOR,
     /// The client asked for an ensemble with a different name.
     WRONG_ENSEMBLE,
     /// The memory limit leaves no room for the client's new session, watches or credentials.

@@ -7,6 +7,7 @@ import io.quorate.command.CommandException;
 import io.quorate.command.Credentials;
 import io.quorate.command.PrintableText;
 import io.quorate.model.ServerId;
+import io.quorate.protocol.client.ShedStep;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -67,15 +68,7 @@ public record AdminClient(
     /// @throws CommandException with the reason and the remedy
     public Optional<String> changeLeader(ServerId server) {
         Reply reply = sendAuthorized("leader_change?server=" + server);
-        if (reply.asksForToken()) {
-            throw tokenProblem();
-        }
-        if (reply.isForbidden()) {
-            throw new CommandException("Not allowed: a change of leader needs all permissions on the znode /. "
-                    + (credentials == null ? "Give" : "This user lacks them, or the password is wrong. Give")
-                    + " --auth USER:PASSWORD (or " + ClientConfiguration.AUTH_VARIABLE + ") of a user who has them, or"
-                    + " of the super user.");
-        }
+        requirePermission(reply, "a change of leader");
         if (reply.status() == 200 && server.toString().equals(reply.fields().get("leader_id"))) {
             return Optional.ofNullable(reply.fields().get("previous_leader_id")).filter(id -> !id.isEmpty());
         }
@@ -86,6 +79,30 @@ public record AdminClient(
                         : port + " has no command " + port.commandsPath() + "/leader_change (HTTP " + reply.status()
                                 + "). ZooKeeper and earlier releases lack it. Name the admin port of another server"
                                 + " with --admin HOST:PORT.");
+    }
+
+    /// Returns the fields of the reply.
+    Map<String, String> shed(ShedStep step) {
+        Reply reply =
+                sendAuthorized("shed_connections?count=" + step.count() + "&run=" + step.run() + "&all=" + step.all());
+        requirePermission(reply, "a rebalance");
+        if (reply.status() != 200) {
+            throw new CommandException("Stopped, as " + port + " replies with HTTP " + reply.status()
+                    + ". All servers must serve clients, and run 0.4.0 or later.");
+        }
+        return reply.fields();
+    }
+
+    private void requirePermission(Reply reply, String action) {
+        if (reply.asksForToken()) {
+            throw tokenProblem();
+        }
+        if (reply.isForbidden()) {
+            throw new CommandException("Not allowed: " + action + " needs all permissions on the znode /. "
+                    + (credentials == null ? "Give" : "This user lacks them, or the password is wrong. Give")
+                    + " --auth USER:PASSWORD (or " + ClientConfiguration.AUTH_VARIABLE + ") of a user who has them, or"
+                    + " of the super user.");
+        }
     }
 
     /// A request has one identity, so each is tried in turn.

@@ -5,6 +5,7 @@ import io.quorate.backup.RestoreCommand;
 import io.quorate.command.Subcommand;
 import io.quorate.doctor.DoctorCommand;
 import io.quorate.ensemble.LeaderCommand;
+import io.quorate.ensemble.RebalanceCommand;
 import io.quorate.ensemble.ReloadCommand;
 import io.quorate.history.HistoryCommand;
 import io.quorate.init.InitCommand;
@@ -37,6 +38,7 @@ public final class QuorateMain extends Subcommand {
             UpCommand.class,
             InitCommand.class,
             StatusCommand.class,
+            RebalanceCommand.class,
             LeaderCommand.class,
             ReloadCommand.class,
             TopCommand.class,

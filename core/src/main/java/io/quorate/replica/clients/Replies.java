@@ -15,6 +15,7 @@ import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
+import io.quorate.protocol.client.ShedStep;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.SessionMove;
 import io.quorate.protocol.txn.Txn;
@@ -41,6 +42,7 @@ final class Replies {
     private final Membership membership;
     private final LocalSessions localSessions;
     private final ConnectedClients clients;
+    private final Shedding shedding;
     private final SessionHandshakes handshakes;
     private final AuditReporter audit;
     private final LargeReadThrottle throttle;
@@ -67,6 +69,7 @@ final class Replies {
         membership = context.membership();
         localSessions = context.localSessions();
         this.clients = clients;
+        shedding = new Shedding(clients, localSessions);
         this.handshakes = handshakes;
         this.audit = audit;
         this.throttle = throttle;
@@ -85,6 +88,7 @@ final class Replies {
 
     /// Replies from local state. All earlier requests of the client have been answered.
     void replyLocally(Client client, int xid, Request request) {
+        ShedStep step = Shedding.stepOf(client, request);
         if (request instanceof Request.Unknown) {
             clients.send(client, ServerMessage.Reply.failed(xid, Zxid.UNKNOWN, ErrorCode.UNIMPLEMENTED));
             clients.closeConnection(
@@ -104,6 +108,9 @@ final class Replies {
             clients.send(client, ServerMessage.Reply.failed(xid, zxid(), ErrorCode.NOT_READ_ONLY));
         } else if (isDiskProbe(request) && !disk.hasProgressedSince(client.openedAtNanos())) {
             clients.send(client, ServerMessage.Reply.failed(xid, zxid(), ErrorCode.NO_NODE));
+        } else if (step != null) {
+            clients.send(
+                    client, new ServerMessage.Reply(xid, zxid(), ErrorCode.OK, shedding.execute(step, client, tree())));
         } else if (memory.refuses(client, request)) {
             if (clients.isConnected(client)) {
                 audit.onReply(client, request, Growth.ERROR, null);

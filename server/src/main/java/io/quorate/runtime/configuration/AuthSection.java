@@ -108,9 +108,7 @@ final class AuthSection {
         if (sasl) {
             schemes.add(SaslSection.scheme(values));
         }
-        if (SelfManagement.isEnabledIn(values)) {
-            schemes.add(new ProcessScheme());
-        }
+        schemes.add(new ProcessScheme());
         Set<String> names = commaSeparated(ENSEMBLE_NAMES);
         if (ensemble) {
             schemes.add(new EnsembleScheme(names));

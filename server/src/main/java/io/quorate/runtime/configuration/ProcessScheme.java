@@ -8,7 +8,7 @@ import java.security.SecureRandom;
 import java.util.List;
 
 /// Makes a server the super user in its sessions with itself. The secret is random and exists only in this process, so
-/// {@link SelfManagement} needs no configured password.
+/// {@link SelfManagement} and the rules for clients need no configured password.
 public record ProcessScheme() implements Scheme {
     public static final String NAME = "quorate-process";
 

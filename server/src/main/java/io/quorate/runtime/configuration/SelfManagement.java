@@ -42,10 +42,6 @@ public record SelfManagement(
         return stopKeepsQuorum || !permanent.isEmpty() || temporary != null || advertisedHost != null;
     }
 
-    static boolean isEnabledIn(ConfigValues values) throws InvalidConfigException {
-        return values.flag(STOP, false) || reconfiguringKey(values) != null;
-    }
-
     private static @Nullable String reconfiguringKey(ConfigValues values) {
         return values.text(PERMANENT) != null
                 ? PERMANENT

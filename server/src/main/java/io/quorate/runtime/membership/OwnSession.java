@@ -32,7 +32,7 @@ public final class OwnSession implements LocalServer.Session {
     }
 
     /// As the super user.
-    static OwnSession open(LiveServerStats server) throws IOException {
+    public static OwnSession open(LiveServerStats server) throws IOException {
         var login = new Request.Auth(0, ProcessScheme.NAME, ProcessScheme.credentials());
         return open(server.connect(TIMEOUT_MILLIS), TIMEOUT_MILLIS, login);
     }

@@ -52,6 +52,7 @@ public enum CloseReason {
             case UNKNOWN_OPERATION -> UNKNOWN_OPERATION;
             case AUTH_FAILED -> AUTH_FAILED;
             case AUTH_MISSING -> AUTH_MISSING;
+            case OPERATOR -> OPERATOR;
             case WRONG_ENSEMBLE -> WRONG_ENSEMBLE;
             case MEMORY -> MEMORY;
             case REFUSED -> OPERATOR;

@@ -1,0 +1,174 @@
+package io.quorate.ensemble;
+
+import io.quorate.client.ServerAddress;
+import io.quorate.command.ClientConfiguration;
+import io.quorate.command.ClientOption;
+import io.quorate.command.CommandException;
+import io.quorate.command.ServerOption;
+import io.quorate.command.Subcommand;
+import io.quorate.installation.LocalConfigs;
+import io.quorate.model.ServerId;
+import io.quorate.protocol.client.ShedStep;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// Runs a {@link Rebalance} for the voters, and one for the observers.
+@Command(
+        name = "rebalance",
+        description = {
+            "Evens out the clients of the servers, for example after a rolling restart.",
+            "It slowly closes connections to crowded servers; their clients reconnect and keep their sessions."
+                    + " Voters and observers are evened out separately.",
+            "The super user needs only the client ports. Other users need all permissions on the znode /, and the"
+                    + " admin port of each server.",
+            "Exit code 0: the clients are even. 1: not so, or unknown. 2: invalid arguments."
+        })
+public final class RebalanceCommand extends Subcommand {
+    @Mixin
+    private ServerOption servers = new ServerOption();
+
+    @Mixin
+    private ClientOption client = new ClientOption();
+
+    @Option(
+            names = "--all",
+            description =
+                    "Also moves sessions that own ephemeral znodes. Their applications may give up locks and leadership.")
+    private boolean all;
+
+    @Option(names = "--rate", paramLabel = "N", description = "Closes at most N connections per second (default: 10).")
+    private int rate = 10;
+
+    @Option(
+            names = "--admin",
+            split = ",",
+            paramLabel = "[https://]HOST:PORT",
+            description = "The admin ports of the servers (default: those of servers on this machine).")
+    private List<String> admins = List.of();
+
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            description = "The token of those admin ports, if they share one.")
+    private @Nullable Path tokenFile;
+
+    @Option(
+            names = "--auth",
+            paramLabel = "USER:PASSWORD",
+            description =
+                    "An identity for ACLs, with the scheme digest (default: QUORATE_AUTH, which ps does not show).")
+    private @Nullable String auth;
+
+    private final Rebalance.Pause pause;
+
+    public RebalanceCommand() {
+        this(() -> Thread.sleep(1_000));
+    }
+
+    RebalanceCommand(Rebalance.Pause pause) {
+        this.pause = pause;
+    }
+
+    @Override
+    protected int run() throws InterruptedException {
+        blameArguments(true);
+        if (rate < 1 || rate > ShedStep.MAX_COUNT) {
+            throw new CommandException("--rate is " + rate + "; expected 1 to " + ShedStep.MAX_COUNT + ".");
+        }
+        ClientConfiguration configuration = client.read();
+        ServerSessions sessions = new ServerSessions(configuration, auth);
+        List<ServerAddress> listed = servers.addresses();
+        List<AdminPort> ports = admins.stream().map(AdminPort::parse).toList();
+        blameArguments(false);
+
+        EnsembleSurvey survey = EnsembleSurvey.of(listed, null, sessions);
+        Optional<Contact> standalone = survey.standalone(null);
+        if (standalone.isPresent()) {
+            say(standalone.get().address() + " is standalone: its clients have no other server.");
+            return 0;
+        }
+        Function<AdminPort, AdminClient> connector = port -> new AdminClient(
+                tokenFile == null ? port : port.withToken(tokenFile), configuration, sessions.credentials());
+        long run = System.currentTimeMillis();
+        List<ShedTarget> voters = new ArrayList<>();
+        List<ShedTarget> observers = new ArrayList<>();
+        try {
+            for (Map.Entry<ServerId, Contact> member : members(survey).entrySet()) {
+                Contact contact = member.getValue();
+                var target = new ShedTarget(member.getKey(), contact, sessions, count -> new ShedStep(run, count, all));
+                (contact.server().is("observer") ? observers : voters).add(target);
+                target.connect(sessions.credentials(), () -> adminOf(contact, ports, connector));
+            }
+            if (observers.isEmpty()) {
+                return evenOut("", voters) ? 0 : 1;
+            }
+            say("Voters and observers are evened out separately, as clients often know only one kind.");
+            boolean votersEven = evenOut("[voters] ", voters);
+            return evenOut("[observers] ", observers) && votersEven ? 0 : 1;
+        } finally {
+            voters.forEach(ShedTarget::close);
+            observers.forEach(ShedTarget::close);
+        }
+    }
+
+    private boolean evenOut(String prefix, List<ShedTarget> group) throws InterruptedException {
+        var rebalance = new Rebalance(group, line -> {
+            say(prefix + line);
+            out().flush();
+        });
+        return rebalance.run(rate, pause);
+    }
+
+    /// Fails unless all are in sync: a missing server is the one that needs clients.
+    private static Map<ServerId, Contact> members(EnsembleSurvey survey) {
+        if (survey.config() == null) {
+            throw new CommandException(survey.obstacle()
+                    .orElse("No ensemble was found: " + survey.problems() + ". Name it with --server."));
+        }
+        Map<ServerId, Contact> members = new LinkedHashMap<>();
+        for (var member : survey.members()) {
+            Contact contact = survey.contactOf(member.server()).orElse(null);
+            if (contact != null && contact.flushes()) {
+                if (!contact.server().isQuorate()) {
+                    throw new CommandException("No client was moved: " + contact.address() + " runs ZooKeeper.");
+                }
+                members.put(member.server(), contact);
+            } else if (contact == null
+                    || contact.isInSync()
+                    || !contact.server().is("leader")) {
+                // A leader with leaderServes=no opens no session, and is left out.
+                throw new CommandException(survey.obstacle()
+                        .orElse("No client was moved: server " + member.server() + " "
+                                + (contact == null ? "was not found" : contact.problem())
+                                + ". Wait until all servers serve, and name them all in --server."));
+            }
+        }
+        return members;
+    }
+
+    private static AdminClient adminOf(
+            Contact contact, List<AdminPort> given, Function<AdminPort, AdminClient> connector) {
+        return given.stream()
+                .map(connector)
+                .filter(admin -> admin.belongsTo(contact))
+                .findFirst()
+                .or(() -> LocalConfigs.running().stream()
+                        .filter(config -> config.admin().enabled() && LocalServers.listensAt(config, contact.address()))
+                        .map(AdminPort::of)
+                        .map(connector)
+                        .findFirst())
+                .orElseThrow(() -> new CommandException("No client was moved: " + contact.address()
+                        + " does not know you as the super user, or runs a release before 0.4.0, and its admin port was"
+                        + " not found. Give --auth or --client-configuration of the super user, or name all admin ports"
+                        + " with --admin."));
+    }
+}

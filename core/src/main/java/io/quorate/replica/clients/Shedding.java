@@ -1,0 +1,101 @@
+package io.quorate.replica.clients;
+
+import io.quorate.model.Identity;
+import io.quorate.model.OpCode;
+import io.quorate.model.SessionId;
+import io.quorate.model.Stat;
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Response;
+import io.quorate.protocol.client.ShedStep;
+import io.quorate.replica.DisconnectReason;
+import io.quorate.session.LocalSessions;
+import io.quorate.tree.Tree;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Carries out a {@link ShedStep}.
+final class Shedding {
+    private static final int MAX_CLOSED_PER_RUN = 50_000;
+
+    private final ConnectedClients clients;
+    private final LocalSessions localSessions;
+    private Set<SessionId> closed = new HashSet<>();
+    private long run;
+
+    Shedding(ConnectedClients clients, LocalSessions localSessions) {
+        this.clients = clients;
+        this.localSessions = localSessions;
+    }
+
+    /// Null unless the super user sends a step. All permissions on the root do not suffice here, as
+    /// every client has them by default.
+    static @Nullable ShedStep stepOf(Client caller, Request request) {
+        ShedStep step = request instanceof Request.Watchable read && read.op() == OpCode.GET_DATA
+                ? ShedStep.parse(read.path())
+                : null;
+        return step != null && caller.identities().contains(Identity.SUPER) ? step : null;
+    }
+
+    /// The counts in the reply are those before the step.
+    Response execute(ShedStep step, Client caller, Tree tree) {
+        if (step.run() != run) {
+            run = step.run();
+            closed = new HashSet<>();
+        }
+        int local = 0;
+        int returned = 0;
+        int owners = 0;
+        List<Client> movable = new ArrayList<>();
+        for (Client client : clients.unordered()) {
+            if (client == caller || client.isInternal() || !client.isOpen() || client.isClosing()) {
+                continue;
+            }
+            if (localSessions.contains(client.session())) {
+                // Another server would tell this client that its session has expired.
+                local++;
+            } else if (closed.contains(client.session())) {
+                returned++;
+            } else if (!step.all() && tree.ephemeralsOf(client.session()).size() > 0) {
+                owners++;
+            } else {
+                movable.add(client);
+            }
+        }
+        int count = Math.min(Math.min(step.count(), movable.size()), MAX_CLOSED_PER_RUN - closed.size());
+        if (count > 0) {
+            close(movable, count, tree);
+        }
+        byte[] json =
+                "{\"connections_shed\":%s,\"sessions\":%s,\"returned\":%s,\"ephemeral_owners\":%s,\"local_sessions\":%s}"
+                        .formatted(count, movable.size() + returned + owners + local, returned, owners, local)
+                        .getBytes(StandardCharsets.UTF_8);
+        return new Response.Data(json, new Stat(0, 0, 0, 0, 0, 0, 0, 0, json.length, 0, 0));
+    }
+
+    /// Takes first the clients that lose least. The rest of the order mixes applications, and is the
+    /// same on all servers: a client that reaches another crowded server moves on, and spares others.
+    private void close(List<Client> movable, int count, Tree tree) {
+        record Candidate(Client client, boolean owner, boolean waiting, long hash) {}
+        List<Client> chosen = movable.stream()
+                .map(client -> new Candidate(
+                        client,
+                        tree.ephemeralsOf(client.session()).size() > 0,
+                        !client.queue().isEmpty(),
+                        (client.session().value() + run) * 0x9E3779B97F4A7C15L))
+                .sorted(Comparator.comparing(Candidate::owner)
+                        .thenComparing(Candidate::waiting)
+                        .thenComparingLong(Candidate::hash))
+                .limit(count)
+                .map(Candidate::client)
+                .toList();
+        for (Client client : chosen) {
+            closed.add(client.session());
+            clients.refuse(client, DisconnectReason.OPERATOR, "to rebalance the clients");
+        }
+    }
+}

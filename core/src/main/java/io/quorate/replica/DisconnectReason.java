@@ -25,12 +25,10 @@ public enum DisconnectReason {
     AUTH_FAILED,
     /// Authentication is required, and the client has not authenticated. It was sent an error.
     AUTH_MISSING,
-    /// An operator has asked for it.
+    /// An operator has refused the client, or moves it to another server.
     OPERATOR,
     /// The client asked for an ensemble with a different name.
     WRONG_ENSEMBLE,
     /// The memory limit leaves no room for the client's new session, watches or credentials.
-    MEMORY,
-    /// An operator's rule refuses the client.
-    REFUSED
+    MEMORY
 }

@@ -123,7 +123,7 @@ final class RuleEnforcer {
             refusal.count++;
             context.outbox()
                     .emit(new Effect.CloseConnection(
-                            handshake.connection(), DisconnectReason.REFUSED, name + " is refused"));
+                            handshake.connection(), DisconnectReason.OPERATOR, name + " is refused"));
         }
         return refusal != null;
     }
@@ -140,7 +140,7 @@ final class RuleEnforcer {
             if (refusedSessions.size() > MAX_REFUSED_SESSIONS) {
                 refusedSessions.pollFirstEntry();
             }
-            clients.refuse(client, DisconnectReason.REFUSED, refusal.rule.client() + " is refused");
+            clients.refuse(client, DisconnectReason.OPERATOR, refusal.rule.client() + " is refused");
         }
     }
 

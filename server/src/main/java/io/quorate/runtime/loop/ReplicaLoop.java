@@ -47,6 +47,10 @@ public final class ReplicaLoop implements ReplicaAccess {
     /// When the next scheduled wake-up is due; `Long.MAX_VALUE` if none is scheduled.
     private long wakeUpNanos = Long.MAX_VALUE;
 
+    /// Whether the next iteration is scheduled. If each timer started another chain of iterations, a saturated server
+    /// would poll its sockets ever less often.
+    private boolean continues;
+
     /// Also set during each step, so it stays set if the step throws and the replica is never used again.
     private boolean stopped;
 
@@ -108,8 +112,12 @@ public final class ReplicaLoop implements ReplicaAccess {
 
     private void runIteration() {
         guarded(this::work);
-        if (!stopped && inbox.hasMore(takesRequests())) {
-            EventLoops.executeNextIteration(eventLoop, this::runIteration);
+        if (!stopped && inbox.hasMore(takesRequests()) && !continues) {
+            continues = true;
+            EventLoops.executeNextIteration(eventLoop, () -> {
+                continues = false;
+                runIteration();
+            });
         }
     }
 

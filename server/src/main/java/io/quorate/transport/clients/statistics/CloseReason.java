@@ -55,7 +55,6 @@ public enum CloseReason {
             case OPERATOR -> OPERATOR;
             case WRONG_ENSEMBLE -> WRONG_ENSEMBLE;
             case MEMORY -> MEMORY;
-            case REFUSED -> OPERATOR;
         };
     }
 

@@ -29,7 +29,7 @@ final class GetChildren {
         if (request.watch()) {
             context.watches().add(caller.watcher(), path, Watches.Kind.CHILD);
         }
-        return reply(request, znode.childNameList(), znode);
+        return reply(request, context.lastList().namesOf(znode), znode);
     }
 
     static OperationResult reply(Request.Watchable request, List<String> names, Znode znode) {

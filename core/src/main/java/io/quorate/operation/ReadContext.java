@@ -4,6 +4,7 @@ import io.quorate.auth.AuthSettings;
 import io.quorate.model.OpCode;
 import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Request;
+import io.quorate.tree.LastList;
 import io.quorate.tree.RecentChanges;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
@@ -25,7 +26,8 @@ public record ReadContext(
         AuthSettings settings,
         FeatureNodes features,
         int maxTxnBytes,
-        ReadSettings limits) {
+        ReadSettings limits,
+        LastList lastList) {
 
     /// Returns the real or virtual znode at `path`, or null. As in ZooKeeper, an empty path means the root.
     @Nullable

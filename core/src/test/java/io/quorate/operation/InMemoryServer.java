@@ -17,6 +17,7 @@ import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.tree.Applied;
 import io.quorate.tree.Change;
+import io.quorate.tree.LastList;
 import io.quorate.tree.RecentChanges;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
@@ -141,7 +142,8 @@ final class InMemoryServer {
         return Operations.read(
                 request,
                 caller,
-                new ReadContext(tree, watches, recent, AuthSettings.DEFAULT, features, maxTxnBytes, reads));
+                new ReadContext(
+                        tree, watches, recent, AuthSettings.DEFAULT, features, maxTxnBytes, reads, new LastList()));
     }
 
     void assertPrepares(Request request, Txn expected) {

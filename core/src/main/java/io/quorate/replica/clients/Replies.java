@@ -28,6 +28,7 @@ import io.quorate.replica.state.ServerContext;
 import io.quorate.session.LocalSessions;
 import io.quorate.tree.Applied;
 import io.quorate.tree.Change;
+import io.quorate.tree.LastList;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TxnResult;
 import java.nio.charset.StandardCharsets;
@@ -50,6 +51,7 @@ final class Replies {
     private final Supplier<ReadSettings> reads;
     private final FeatureNodes allFeatures;
     private final FeatureNodes localFeatures;
+    private final LastList lastList = new LastList();
     private FeatureNodes features = FeatureNodes.NONE;
 
     /// The state that replies show while held clients catch up with the history; otherwise null.
@@ -84,6 +86,10 @@ final class Replies {
         if (settings.writes().extensions()) {
             features = leader.supportsExtensions() ? allFeatures : localFeatures;
         }
+    }
+
+    void onTick(long nowNanos) {
+        lastList.onTick(nowNanos);
     }
 
     /// Replies from local state. All earlier requests of the client have been answered.
@@ -124,7 +130,8 @@ final class Replies {
                     settings.auth(),
                     features,
                     settings.maxTxnBytes(),
-                    reads.get());
+                    reads.get(),
+                    lastList);
             OperationResult outcome = Operations.read(request, client.caller(), readContext);
             if (readContext.readsFeatureNode(request)) {
                 client.markFeaturesRead();

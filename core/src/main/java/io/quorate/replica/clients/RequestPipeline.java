@@ -251,6 +251,7 @@ public final class RequestPipeline {
     /// reads.
     public void onTick() {
         confirmations.onTick();
+        replies.onTick(clock.nowNanos());
         if (hold != null) {
             hold.expire();
             if (hold.isOver()) {

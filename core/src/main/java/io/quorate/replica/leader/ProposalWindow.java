@@ -18,7 +18,10 @@ final class ProposalWindow {
     /// A commit may take twice as long as under light load, and this much more: batches need some queuing.
     private static final long SLACK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    /// Up to twice this, the load is light.
+    /// An unused window grows only as far as 100,000 writes or 200 MB per second need, or a burst would pass whole.
+    private static final double ASSUMED_COST_PER_NANO = 0.2;
+
+    /// Up to about this, the load is light.
     private final long minCost;
 
     private final double maxCost;
@@ -67,7 +70,7 @@ final class ProposalWindow {
             probe = newest;
             probeNanos = nowNanos;
             probeCost = outstanding;
-            isProbeLight = outstanding - newestCost < 2 * minCost;
+            isProbeLight = outstanding - newestCost < minCost * 3 / 2;
         }
     }
 
@@ -83,8 +86,10 @@ final class ProposalWindow {
             // If disks or links become slow, the window shrinks until the load is light, and then grows again.
             lightNanos *= Math.sqrt(Math.sqrt(Math.clamp(nanos / lightNanos, 1.0 / 16, 4)));
         }
-        double factor = Math.sqrt(Math.clamp((2 * lightNanos + SLACK_NANOS) / nanos, 1.0 / 4, 2));
+        double targetNanos = 2 * lightNanos + SLACK_NANOS;
+        double factor = Math.sqrt(Math.clamp(targetNanos / nanos, 1.0 / 4, 2));
         double from = factor < 1 && !isProbeLight ? Math.min(limit, (double) probeCost) : limit;
-        limit = Math.clamp(from * factor, (double) minCost, maxCost);
+        double plausible = Math.max(2.0 * probeCost, targetNanos * ASSUMED_COST_PER_NANO);
+        limit = Math.clamp(Math.min(from * factor, plausible), (double) minCost, maxCost);
     }
 }

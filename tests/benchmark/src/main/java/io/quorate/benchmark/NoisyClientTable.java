@@ -35,7 +35,7 @@ final class NoisyClientTable {
                 for (String server :
                         summary.row(step.name(), Quantity.READ_P99).rounds().keySet()) {
                     table.add(
-                            server.equals(summary.first()) ? noisy.activity : "",
+                            server.equals(summary.first()) ? noisy.noise().activity + ", " + noisy.spec() : "",
                             new Line(summary, step.name(), server));
                 }
             }
@@ -45,7 +45,7 @@ final class NoisyClientTable {
 
                 ## A noisy client
 
-                One application loads three servers without a pause. Latencies and lost sessions are those of another, quiet client.
+                One application loads the servers without a pause. Latencies and lost sessions are those of another, quiet client.
                 The last two columns show the worst round. See [the method](benchmark.md#a-noisy-client).
 
                 %s%s""".formatted(table.markdown(), origin.apply(measured));

@@ -20,6 +20,7 @@ import io.quorate.benchmark.workload.FixedRateLoad;
 import io.quorate.benchmark.workload.LeaderFault;
 import io.quorate.benchmark.workload.Memory;
 import io.quorate.benchmark.workload.NoisyClient;
+import io.quorate.benchmark.workload.NoisyClient.Noise;
 import io.quorate.benchmark.workload.Recipe;
 import io.quorate.benchmark.workload.Restart;
 import io.quorate.benchmark.workload.Sessions;
@@ -91,11 +92,16 @@ final class Steps {
             new Step("sessions-20", new Sessions(20)),
             new Step("ensemble-set-30x20-spread", load(SET, 30, 20, ENSEMBLE, SPREAD)),
             new Step("ensemble-set-1-follower", load(SET, 1, 1, ENSEMBLE, FOLLOWER)),
-            new Step("noisy-none", NoisyClient.NONE),
-            new Step("noisy-lists", NoisyClient.LISTS),
-            new Step("noisy-large-writes", NoisyClient.LARGE_WRITES),
-            new Step("noisy-pipeline", NoisyClient.PIPELINE),
-            new Step("noisy-sessions", NoisyClient.SESSIONS),
+            new Step("noisy-three-none", new NoisyClient(Noise.NONE, EnsembleSpec.ENSEMBLE)),
+            new Step("noisy-one-none", new NoisyClient(Noise.NONE, EnsembleSpec.STANDALONE)),
+            new Step("noisy-three-lists", new NoisyClient(Noise.LISTS, EnsembleSpec.ENSEMBLE)),
+            new Step("noisy-one-lists", new NoisyClient(Noise.LISTS, EnsembleSpec.STANDALONE)),
+            new Step("noisy-three-large-writes", new NoisyClient(Noise.LARGE_WRITES, EnsembleSpec.ENSEMBLE)),
+            new Step("noisy-one-large-writes", new NoisyClient(Noise.LARGE_WRITES, EnsembleSpec.STANDALONE)),
+            new Step("noisy-three-pipeline", new NoisyClient(Noise.PIPELINE, EnsembleSpec.ENSEMBLE)),
+            new Step("noisy-one-pipeline", new NoisyClient(Noise.PIPELINE, EnsembleSpec.STANDALONE)),
+            new Step("noisy-three-sessions", new NoisyClient(Noise.SESSIONS, EnsembleSpec.ENSEMBLE)),
+            new Step("noisy-one-sessions", new NoisyClient(Noise.SESSIONS, EnsembleSpec.STANDALONE)),
             new Step("heap-znode", Memory.HEAP_PER_ZNODE));
 
     static final List<Step> ALL =

@@ -16,7 +16,8 @@ public final class QuietClient {
     /// The time for opening the sessions, before the first request is due.
     public static final Duration LEAD = Duration.ofMillis(300);
 
-    private static final int PER_SESSION_AND_SECOND = 25;
+    /// Reads, and as many writes.
+    private static final int PER_SECOND = 75;
 
     /// Counted from when a request was due, with all retries.
     public record Latency(double p50Millis, double p99Millis) {
@@ -34,12 +35,13 @@ public final class QuietClient {
     public static Result run(List<Endpoint> servers, Duration duration) throws IOException, InterruptedException {
         var sessions = new ArrayList<QuietSession>();
         long begin = System.nanoTime() + LEAD.toNanos();
+        int perSession = PER_SECOND / servers.size();
         int count = 2 * servers.size();
         for (int i = 0; i < count; i++) {
             Request request =
                     (i < servers.size() ? Znodes.get(PATH) : Znodes.set(PATH, Znodes.CONTENT_BYTES)).request();
-            long offsetNanos = i * 1_000_000_000L / PER_SESSION_AND_SECOND / count;
-            var schedule = new Schedule(begin + offsetNanos, duration.toNanos(), PER_SESSION_AND_SECOND, 1);
+            long offsetNanos = i * 1_000_000_000L / perSession / count;
+            var schedule = new Schedule(begin + offsetNanos, duration.toNanos(), perSession, 1);
             sessions.add(new QuietSession(servers.get(i % servers.size()), request, schedule));
         }
         try (var threads = Executors.newFixedThreadPool(count)) {

@@ -19,14 +19,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/// An application that loads three servers without a pause, and the latency of a {@link QuietClient}
+/// An application that loads the servers without a pause, and the latency of a {@link QuietClient}
 /// beside it. The quiet client has its own process, so the generator's collections do not pause it.
-public enum NoisyClient implements Workload {
-    NONE("do nothing"),
-    LISTS("list 10,000 children"),
-    LARGE_WRITES("write 500 KB values"),
-    PIPELINE("have 1,000 small writes in flight each"),
-    SESSIONS("open and close sessions");
+public record NoisyClient(Noise noise, EnsembleSpec spec) implements Workload {
+    /// What the application's connections do.
+    public enum Noise {
+        NONE("do nothing"),
+        LISTS("list 10,000 children"),
+        LARGE_WRITES("write 500 KB values"),
+        PIPELINE("have 1,000 small writes in flight each"),
+        SESSIONS("open and close sessions");
+
+        public final String activity;
+
+        Noise(String activity) {
+            this.activity = activity;
+        }
+    }
 
     private static final int CONNECTIONS = 50;
     private static final String PARENT = "/noisy";
@@ -34,16 +43,9 @@ public enum NoisyClient implements Workload {
     /// A shorter measurement does not time the condition, and so need not wait for its end.
     private static final Duration MIN_FOR_CONDITION = Duration.ofSeconds(10);
 
-    /// What the connections do.
-    public final String activity;
-
-    NoisyClient(String activity) {
-        this.activity = activity;
-    }
-
     @Override
     public String description() {
-        return "a quiet client beside " + CONNECTIONS + " connections that " + activity + ", " + EnsembleSpec.ENSEMBLE;
+        return "a quiet client beside " + CONNECTIONS + " connections that " + noise.activity + ", " + spec;
     }
 
     @Override
@@ -54,17 +56,16 @@ public enum NoisyClient implements Workload {
     /// Each round of large values leaves gigabytes of logs.
     @Override
     public int maxRounds() {
-        return this == LARGE_WRITES ? 3 : Integer.MAX_VALUE;
+        return noise == Noise.LARGE_WRITES ? 3 : Integer.MAX_VALUE;
     }
 
     @Override
     public void warmUp(Deployment deployment, Duration duration) throws IOException {
-        deployment.startClients(EnsembleSpec.ENSEMBLE, Library.QUORATE, List.of("quiet"));
+        deployment.startClients(spec, Library.QUORATE, List.of("quiet"));
         var creates = new Script(Stream.concat(Stream.of(QuietClient.PATH, PARENT), children().stream())
                 .map(Znodes::create)
                 .iterator());
-        Generator.complete(
-                "setting up", deployment.servers(EnsembleSpec.ENSEMBLE).leader(), 1, 200, _ -> creates);
+        Generator.complete("setting up", deployment.servers(spec).leader(), 1, 200, _ -> creates);
         // Twice, because the JVM compiles again after sessions have come and gone.
         run(deployment, duration.dividedBy(2), /* timesCondition= */ false);
         run(deployment, duration.dividedBy(2), /* timesCondition= */ false);
@@ -73,7 +74,7 @@ public enum NoisyClient implements Workload {
     /// With names as long as those in a queue.
     private List<String> children() {
         return Stream.iterate(0, i -> i + 1)
-                .limit(this == LISTS ? 10_000 : CONNECTIONS)
+                .limit(noise == Noise.LISTS ? 10_000 : CONNECTIONS)
                 .map(i -> PARENT + "/item-" + (1_000_000_000 + i))
                 .toList();
     }
@@ -85,7 +86,7 @@ public enum NoisyClient implements Workload {
     }
 
     private Outcome run(Deployment deployment, Duration duration, boolean timesCondition) throws IOException {
-        List<Endpoint> servers = deployment.servers(EnsembleSpec.ENSEMBLE).followersFirst();
+        List<Endpoint> servers = deployment.servers(spec).followersFirst();
         var condition = new LoadCondition(servers);
         if (timesCondition) {
             condition.awaitEnd();
@@ -98,11 +99,11 @@ public enum NoisyClient implements Workload {
         deployment.clients().begin(duration);
         pause(QuietClient.LEAD);
         CompletableFuture<Double> named = timesCondition ? condition.secondsUntilNamed(duration) : null;
-        LoadStats noise = noise(servers, deployment.generatorThreads(), duration);
+        LoadStats load = load(servers, deployment.generatorThreads(), duration);
         QuietClient.Result quiet = deployment.clients().result(QuietClient.Result.class);
 
         var figures = new EnumMap<Quantity, Double>(Quantity.class);
-        figures.put(Quantity.OPERATIONS, noise.operations() * 1e9 / Math.max(1, noise.elapsedNanos()));
+        figures.put(Quantity.OPERATIONS, load.operations() * 1e9 / Math.max(1, load.elapsedNanos()));
         figures.put(Quantity.READ_P50, quiet.reads().p50Millis());
         figures.put(Quantity.READ_P99, quiet.reads().p99Millis());
         figures.put(Quantity.WRITE_P50, quiet.writes().p50Millis());
@@ -112,25 +113,25 @@ public enum NoisyClient implements Workload {
         if (named != null) {
             figures.put(Quantity.NAMED, named.join());
         }
-        return new Outcome(figures, noise.errors());
+        return new Outcome(figures, load.errors());
     }
 
-    private LoadStats noise(List<Endpoint> servers, int threads, Duration duration) throws IOException {
-        if (this == NONE) {
+    private LoadStats load(List<Endpoint> servers, int threads, Duration duration) throws IOException {
+        if (noise == Noise.NONE) {
             return new LoadStats();
         }
-        if (this == SESSIONS) {
+        if (noise == Noise.SESSIONS) {
             return SessionChurn.run(servers, CONNECTIONS, duration.toNanos());
         }
         List<String> children = children();
         Repeated.Exchange list = Znodes.list(PARENT, children);
-        int bytes = this == LARGE_WRITES ? 500_000 : Znodes.CONTENT_BYTES;
+        int bytes = noise == Noise.LARGE_WRITES ? 500_000 : Znodes.CONTENT_BYTES;
         List<Repeated> works = children.stream()
                 .limit(CONNECTIONS)
-                .map(path -> new Repeated(List.of(this == LISTS ? list : Znodes.set(path, bytes))))
+                .map(path -> new Repeated(List.of(noise == Noise.LISTS ? list : Znodes.set(path, bytes))))
                 .toList();
         try (Generator connections = Generator.connect(servers, CONNECTIONS, threads)) {
-            LoadStats stats = connections.run(works, this == PIPELINE ? 1_000 : 1, 0, duration.toNanos());
+            LoadStats stats = connections.run(works, noise == Noise.PIPELINE ? 1_000 : 1, 0, duration.toNanos());
             connections.closeSessions();
             return stats;
         }

@@ -16,7 +16,7 @@ final class QuietClientTest {
                 (_, xid, request) -> request instanceof Request.SetData && writes.incrementAndGet() == 1
                         ? null
                         : ScriptedServer.correctReply(xid, request))) {
-            QuietClient.Result result = QuietClient.run(List.of(server.address()), Duration.ofMillis(80));
+            QuietClient.Result result = QuietClient.run(List.of(server.address()), Duration.ofMillis(25));
 
             assertThat(writes).hasValue(3);
             assertThat(result.disconnects()).isOne();

@@ -20,6 +20,7 @@ import io.quorate.protocol.client.Response;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.tree.Applied;
+import io.quorate.tree.LastList;
 import io.quorate.tree.RecentChanges;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
@@ -168,7 +169,14 @@ final class Comparison {
                 request,
                 caller,
                 new ReadContext(
-                        at, watches, NO_HISTORY, SETTINGS, FEATURES, DEFAULT_MAX_TXN_BYTES, ReadSettings.DEFAULT));
+                        at,
+                        watches,
+                        NO_HISTORY,
+                        SETTINGS,
+                        FEATURES,
+                        DEFAULT_MAX_TXN_BYTES,
+                        ReadSettings.DEFAULT,
+                        new LastList()));
         io.quorate.simulation.reference.ExpectedReply due = reference.read(request, requester, at.zxid());
         assertThat(due.matches(answer.error(), answer.response()))
                 .as(() -> DebugText.of(List.of(request, requester, answer.response(), due)))

@@ -13,6 +13,7 @@ import io.quorate.operation.Operations;
 import io.quorate.operation.ReadContext;
 import io.quorate.operation.ReadSettings;
 import io.quorate.protocol.client.Request;
+import io.quorate.tree.LastList;
 import io.quorate.tree.RecentChanges;
 import io.quorate.tree.Tree;
 import io.quorate.watch.Watches;
@@ -111,7 +112,8 @@ final class WatchComparison {
                         AuthSettings.DEFAULT,
                         FeatureNodes.NONE,
                         DEFAULT_MAX_TXN_BYTES,
-                        ReadSettings.DEFAULT));
+                        ReadSettings.DEFAULT,
+                        new LastList()));
         Set<Watch> left = new HashSet<>();
         List<WatchEvent> due = WatchRegistration.restore(request, reference.at(tree.zxid()), left);
         assertThat(answer.missedEvents())

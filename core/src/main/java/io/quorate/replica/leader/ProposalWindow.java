@@ -16,7 +16,7 @@ final class ProposalWindow {
     private static final long MIN_COST = 128L * OPERATION_COST;
 
     /// A commit may take twice as long as under light load, and this much more: batches need some queuing.
-    private static final long SLACK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long SLACK_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
     /// An unused window grows only as far as 100,000 writes or 200 MB per second need, or a burst would pass whole.
     private static final double ASSUMED_COST_PER_NANO = 0.2;

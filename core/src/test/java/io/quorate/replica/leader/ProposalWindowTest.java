@@ -29,7 +29,7 @@ final class ProposalWindowTest {
     void aSaturatedLeaderKeepsAFewMillisecondsInFlight() {
         run(10, 1, 1, 10);
 
-        assertThat(run(15, 20_000, 1, 10)).isBetween(400, 800);
+        assertThat(run(15, 20_000, 1, 10)).isBetween(200, 500);
     }
 
     @Test

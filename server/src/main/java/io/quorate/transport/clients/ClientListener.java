@@ -217,15 +217,17 @@ public final class ClientListener implements AutoCloseable {
             connection.closed();
         });
         TransportSettings.Connections limits = settings.connections();
+        // An operator must be able to store a rule for a client that has taken all connections.
+        boolean limited = !InternalConnections.contains(channel);
         String shortage = DescriptorReserve.shortage(channel, all);
         if (shortage != null) {
             closeLog.count(CloseReason.TOO_FEW_DESCRIPTORS, remote, shortage);
             GracefulClose.closeNow(channel);
             ListenSockets.pauseAccepting(channel.parent());
-        } else if (limits.total() > 0 && all > limits.total()) {
+        } else if (limited && limits.total() > 0 && all > limits.total()) {
             closeLog.count(CloseReason.TOO_MANY, remote, "Too many connections - max is " + limits.total());
             GracefulClose.closeNow(channel);
-        } else if (limits.perAddress() > 0 && fromAddress > limits.perAddress()) {
+        } else if (limited && limits.perAddress() > 0 && fromAddress > limits.perAddress()) {
             closeLog.count(
                     CloseReason.TOO_MANY_FROM_ADDRESS,
                     remote,

@@ -18,7 +18,7 @@ const url = `http://127.0.0.1:${port}`;
 // The timeout of each step. It is long, because build machines are busy.
 const PATIENCE_MILLIS = 60_000;
 
-const PAGES = ['Overview', 'Znodes', 'Sessions', 'Latencies', 'Backups'];
+const PAGES = ['Overview', 'Znodes', 'Sessions', 'Clients', 'Latencies', 'Backups'];
 
 async function enter(page) {
   await page.goto(`${url}/console/`);
@@ -90,6 +90,26 @@ async function visitSessions(page, picture) {
   await page.getByText(/^Session 0x\w+ is closed/).waitFor();
   await page.getByText('Nothing found.').waitFor();
   assert.match(asked[0], /^Close session 0x\w+ of 127\.0\.0\.1:\d+\?/);
+}
+
+async function visitClients(page, picture) {
+  await page.getByRole('link', { name: 'Clients' }).click();
+  await page.getByRole('button', { name: 'New rule for ip:127.0.0.1' }).click();
+  await page.getByRole('button', { name: 'Apply' }).click();
+  await page.getByRole('cell', { name: 'Dry run of a limit 100/s' }).waitFor();
+
+  await page.getByPlaceholder('Client or IP address').fill('127.0.0.9');
+  await page.getByRole('combobox').selectOption('refuse');
+  await page.getByText('A rule for an address also applies').waitFor();
+  await page.getByLabel('minutes').fill('10');
+  page.once('dialog', (dialog) => dialog.accept());
+  await page.keyboard.press('Enter');
+  await page.getByText('No server lists this client.').waitFor();
+  const refusal = page.getByRole('row', { name: 'ip:127.0.0.9' });
+  await refusal.waitFor();
+  await picture('clients');
+  await refusal.getByRole('button', { name: 'Undo' }).click();
+  await refusal.waitFor({ state: 'detached' });
 }
 
 async function visitLatencies(page, picture) {
@@ -193,6 +213,7 @@ async function visit(page, complaints) {
   await visitAnHour(page);
   await visitZnodes(page, url, picture);
   await changeLeader(page, picture);
+  await visitClients(page, picture);
   await visitSessions(page, picture);
   await visitLatencies(page, picture);
   await visitBackups(page, picture);

@@ -146,6 +146,56 @@ export const CHINESE = {
   'Nothing found.': '没有找到。',
   'No clients are connected.': '没有客户端连接。',
 
+  // Clients.
+  Clients: '客户端',
+  'Load by client': '各客户端的负载',
+  'All servers together; rates are per second. CPU is an estimate, in percent of one core.':
+    '所有服务器合计，速率按每秒计。CPU 为估算值，以单核的百分比表示。',
+  'all others': '其余客户端',
+  connects: '新建连接',
+  'in / out': '流入 / 流出',
+  sessions: '会话',
+  'busiest subtrees': '最繁忙的子树',
+  Rules: '规则',
+  rule: '规则',
+  ends: '结束于',
+  'so far': '累计',
+  'No rules are in force.': '没有生效的规则。',
+  'New rule': '新建规则',
+  'New rule for {client}': '为 {client} 新建规则',
+  'Client or IP address': '客户端或 IP 地址',
+  'Dry run of a limit': '限流试运行',
+  Limit: '限流',
+  'Close sessions': '关闭会话',
+  Refuse: '拒绝连接',
+  'requests/s on each server': '每台服务器每秒请求数',
+  minutes: '分钟',
+  'no end': '不限',
+  Apply: '应用',
+  Undo: '撤销',
+  'requests beyond the rate: {count}': '{count} 个请求超出速率',
+  'sessions closed: {count}': '已关闭 {count} 个会话',
+  'connections refused: {count}': '已拒绝 {count} 个连接',
+  'Close all sessions of {client}? Its ephemeral znodes are deleted. This cannot be undone.':
+    '关闭 {client} 的所有会话？它的临时节点将被删除，且无法撤销。',
+  'Refuse {client}? Its sessions expire unless the rule ends within their timeout.':
+    '拒绝 {client} 的连接？规则若未在会话超时前结束，它的会话就会过期。',
+  'A rule for an address also applies to the handshakes of all applications there that log in later.':
+    '登录发生在握手之后，所以针对地址的规则也会影响该地址上其他应用的握手。',
+  'The rules for {client} are changed.': '{client} 的规则已更新。',
+  'No server lists this client. Check its name.': '各服务器都没有列出此客户端，请核对名称。',
+  'The console cannot change rules, unless console.changes=true.': '只有设置 console.changes=true，控制台才能修改规则。',
+  'Server {server}: {problem}': '服务器 {server}：{problem}',
+  'It runs ZooKeeper, which enforces no rules and reports no clients. Migrate it.':
+    '运行的是 ZooKeeper，不执行规则，也不报告客户端。请迁移。',
+  'It runs an earlier release, which enforces no rules and reports no clients. Upgrade it.':
+    '版本较旧，不执行规则，也不报告客户端。请升级。',
+  'It enforces the rules. To see its clients, add load to its 4lw.commands.whitelist.':
+    '规则照常执行。要查看它的客户端，请把 load 加入其 4lw.commands.whitelist。',
+  'It has no leader, and serves no clients.': '没有 leader，不为客户端服务。',
+  'TLS with it fails. Check the key store and the trust store.': 'TLS 连接失败，请检查密钥库和信任库。',
+  'It does not reply.': '没有响应。',
+
   // Latencies.
   'Time from request to reply': '从请求到响应的时间',
   'Requests of the clients of this server since its start. Normal: 99 % of the reads within 10 ms, 99 % of the writes within 100 ms. Writes wait for the disks of a majority of servers.':

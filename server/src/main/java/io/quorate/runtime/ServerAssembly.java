@@ -46,6 +46,7 @@ import io.quorate.runtime.monitoring.ReadinessLog;
 import io.quorate.runtime.monitoring.ReplicaLogger;
 import io.quorate.runtime.peers.OracleFile;
 import io.quorate.runtime.peers.Peers;
+import io.quorate.runtime.rules.RuleStore;
 import io.quorate.sasl.Login;
 import io.quorate.sasl.LoginFailure;
 import io.quorate.storage.RealDisk;
@@ -113,7 +114,12 @@ record ServerAssembly(
         shutdown.add(web::stop);
         ReadinessLog readiness = new ReadinessLog(config.membership());
         AdminPorts.open(
-                config, stats, new SnapshotEndpoints(config, stats, snapshots, restorer), web, readiness::defer);
+                config,
+                stats,
+                new SnapshotEndpoints(config, stats, snapshots, restorer),
+                new RuleStore(stats, audit),
+                web,
+                readiness::defer);
         ClientPorts clientPorts = new ClientPorts(config, stats, shutdown, readiness::defer);
         ClientListener clients = clientPorts.open(loops, inbox);
         Peers peers = openPeerPorts(loops, inbox, directory, stats, audit);

@@ -1,5 +1,6 @@
 package io.quorate.admin;
 
+import io.quorate.metrics.ClientLoad;
 import io.quorate.metrics.Distribution;
 import io.quorate.metrics.LearnerTimes;
 import io.quorate.metrics.Measurements;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -175,6 +177,26 @@ public record FixedServerStats(
 
     private static Tree applied(Tree tree, long zxid, SessionId session, Txn txn) {
         return tree.apply(new TxnHeader(session, 0, new Zxid(zxid), 0), txn).tree();
+    }
+
+    /// Thirty clients, of which the cheapest has all watches.
+    @Override
+    public List<ClientLoad> clientLoads() {
+        return IntStream.range(0, 30)
+                .mapToObj(i -> new ClientLoad(
+                        "digest:app" + i,
+                        100 - i,
+                        1,
+                        2.5,
+                        3,
+                        4,
+                        5,
+                        6,
+                        1,
+                        i / 29,
+                        7,
+                        List.of(new MergedPathStats.PathRate("/app", 2))))
+                .toList();
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.quorate.runtime.http.ConsolePages;
 import io.quorate.runtime.http.HostHeader;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.subtree.TemporaryAcls;
+import io.quorate.runtime.rules.RuleStore;
 import io.quorate.transport.web.WebRequest;
 import io.quorate.transport.web.WebResponse;
 import java.io.IOException;
@@ -28,11 +29,12 @@ final class Console implements ConsolePages {
     private final VisitorSessions visitors;
     private final ZnodeRoutes znodes;
     private final SessionsPage sessions;
+    private final ClientsPage clients;
     private final PasswordCheck signIn;
     private final LeaderChange leader;
     private final Supplier<ServerConfig> inEffect;
 
-    Console(LiveServerStats stats) {
+    Console(LiveServerStats stats, RuleStore rules) {
         this.inEffect = stats::config;
         ServerConfig config = stats.config();
         this.events = stats.recentEvents();
@@ -41,6 +43,7 @@ final class Console implements ConsolePages {
         this.znodes = new ZnodeRoutes(stats, visitors, config);
         this.sessions = new SessionsPage(stats);
         this.signIn = new PasswordCheck(stats, config.auth(), visitors);
+        this.clients = new ClientsPage(stats, visitors, rules, new PeerProbe(config.clientTls()));
         this.leader = new LeaderChange(stats, visitors);
         this.samples = new Sampler(stats);
         samples.start();
@@ -108,9 +111,11 @@ final class Console implements ConsolePages {
             if (!config.admin().changes() && !ZnodeRoutes.isRead(request.method(), route)) {
                 throw new HttpErrorException(
                         403,
-                        route.equals("leader")
-                                ? "The console cannot change the leader, unless console.changes=true."
-                                : "Znodes are read-only here, unless console.changes=true.");
+                        switch (route) {
+                            case "leader" -> "The console cannot change the leader, unless console.changes=true.";
+                            case "clients" -> "The console cannot change rules, unless console.changes=true.";
+                            default -> "Znodes are read-only here, unless console.changes=true.";
+                        });
             }
             if (request.header("x-quorate-console") == null) {
                 throw new HttpErrorException(403, "Only the console's own pages can make changes.");
@@ -126,6 +131,7 @@ final class Console implements ConsolePages {
             case "news" -> new Fields().with("news", events.fields());
             case "samples" -> samples.answer(request);
             case "sessions" -> sessions.answer(request);
+            case "clients" -> clients.answer(request);
             case "visitor" -> signIn.check(request);
             case "backups" -> new BackupPage(inEffect.get()).fields();
             default -> znodes.answer(name, request);

@@ -1,14 +1,11 @@
 package io.quorate.console;
 
 import io.quorate.admin.Fields;
-import io.quorate.model.Acl;
 import io.quorate.model.ServerId;
 import io.quorate.runtime.failover.LeaderChanges;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.transport.web.WebRequest;
 import io.quorate.tree.Tree;
-import io.quorate.tree.Znode;
-import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,16 +37,10 @@ record LeaderChange(LiveServerStats stats, VisitorSessions visitors) {
 
     private void authorize(WebRequest request) throws HttpErrorException, InterruptedException {
         Tree tree = stats.tree();
-        Znode root = tree == null ? null : tree.find("/");
-        if (root == null) {
+        if (tree == null) {
             throw notChanged(503, "this server has no leader");
         }
-        Visitor visitor = visitors.visitor(request);
-        // A combined mask would match if any one permission is granted.
-        if (!IntStream.of(Acl.READ, Acl.WRITE, Acl.CREATE, Acl.DELETE, Acl.ADMIN)
-                .allMatch(permission -> visitor.may(permission, root.acl()))) {
-            throw new HttpErrorException(403, "Not authorized");
-        }
+        visitors.visitor(request).requireAllOnRoot(tree);
     }
 
     private static HttpErrorException notChanged(int status, String reason) {

@@ -100,7 +100,7 @@ final class VisitorSessions implements AutoCloseable {
             if (known == null && byCredentials.size() >= MAX_SESSIONS) {
                 throw new HttpErrorException(503, "Too many visitors are using this console.");
             }
-            known = new VisitorSession(way == Way.SASL ? openBySasl(credentials) : openByDigest(credentials, way));
+            known = new VisitorSession(way == Way.SASL ? openBySasl(credentials) : openByDigest(credentials));
             byCredentials.put(credentials, known);
             closeWhenIdle(credentials, known);
         }
@@ -108,8 +108,8 @@ final class VisitorSessions implements AutoCloseable {
         return known.client;
     }
 
-    private Client openByDigest(String credentials, Way way) {
-        Client client = open(settings(), way);
+    private Client openByDigest(String credentials) {
+        Client client = open(settings());
         if (!credentials.isEmpty()) {
             var unused = client.addAuth("digest", credentials.getBytes(StandardCharsets.UTF_8));
         }
@@ -121,7 +121,7 @@ final class VisitorSessions implements AutoCloseable {
         String user = Visitor.user(credentials);
         Login login =
                 Login.withPassword(user, credentials.substring(Math.min(credentials.length(), user.length() + 1)));
-        Client client = open(settings().withSasl(new Sasl(login, null, "zookeeper", false)), Way.SASL);
+        Client client = open(settings().withSasl(new Sasl(login, null, "zookeeper", false)));
         ConnectionState state = ConnectionState.CLOSED;
         try {
             state = client.awaitConnected(LOGIN_MILLIS);
@@ -147,10 +147,9 @@ final class VisitorSessions implements AutoCloseable {
                 .withReadOnlyAllowed(true);
     }
 
-    private Client open(ClientSettings settings, Way way) {
-        return server.hasPlainPort() && way != Way.SUPER_USER
-                ? Client.open(settings, ignored -> {})
-                : Client.open(settings, (ignored, timeoutMillis) -> server.connect(timeoutMillis), ignored -> {});
+    /// Uses the server's own connections, to which no rule for clients applies.
+    private Client open(ClientSettings settings) {
+        return Client.open(settings, (ignored, timeoutMillis) -> server.connect(timeoutMillis), ignored -> {});
     }
 
     private void closeWhenIdle(String credentials, VisitorSession session) {

@@ -1,8 +1,8 @@
 package io.quorate.admin.conditions;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
+import static io.quorate.admin.json.JsonTree.field;
+
+import io.quorate.admin.json.JsonTree;
 import io.quorate.model.Sentence;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -25,8 +25,6 @@ public final class ConditionJson {
     /// The field of the reply with the voters that are not in sync, if there are any. Unlike a condition, it has no
     /// delay.
     public static final String OUT_OF_SYNC = "voters_out_of_sync";
-
-    private static final JsonFactory FACTORY = new JsonFactory();
 
     /// A template of another server is formatted here, so it may contain nothing but `%s` and `%%`.
     private static final Pattern PLACEHOLDER = Pattern.compile("%[s%]");
@@ -71,10 +69,9 @@ public final class ConditionJson {
 
     /// Reads a reply to the word. Empty for any other reply, such as that of ZooKeeper or an earlier release.
     public static Optional<List<Condition>> parse(String reply) {
-        try (JsonParser parser = FACTORY.createParser(reply)) {
-            parser.nextToken();
+        try {
             List<Condition> conditions = new ArrayList<>();
-            for (Object item : field(read(parser), LIST, List.class)) {
+            for (Object item : field(JsonTree.parse(reply), LIST, List.class)) {
                 conditions.add(condition(item));
             }
             return Optional.of(conditions);
@@ -85,9 +82,8 @@ public final class ConditionJson {
 
     /// The ids in {@link #OUT_OF_SYNC}; empty if `reply` lacks that field.
     public static List<String> votersOutOfSync(String reply) {
-        try (JsonParser parser = FACTORY.createParser(reply)) {
-            parser.nextToken();
-            List<?> ids = field(read(parser), OUT_OF_SYNC, List.class);
+        try {
+            List<?> ids = field(JsonTree.parse(reply), OUT_OF_SYNC, List.class);
             return ids.stream().map(Object::toString).toList();
         } catch (IOException ignored) {
             return List.of();
@@ -120,32 +116,5 @@ public final class ConditionJson {
             throw new IOException("the values do not fit the template");
         }
         return new Sentence(text, values);
-    }
-
-    private static <T> T field(Object object, String name, Class<T> type) throws IOException {
-        if (object instanceof Map<?, ?> fields && type.isInstance(fields.get(name))) {
-            return type.cast(fields.get(name));
-        }
-        throw new IOException("the field " + name + " is missing");
-    }
-
-    /// Reads the value at the current token as a map, a list or its text.
-    private static Object read(JsonParser parser) throws IOException {
-        if (parser.currentToken() == JsonToken.START_OBJECT) {
-            Map<String, Object> fields = new LinkedHashMap<>();
-            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
-                parser.nextToken();
-                fields.put(name, read(parser));
-            }
-            return fields;
-        }
-        if (parser.currentToken() == JsonToken.START_ARRAY) {
-            List<Object> items = new ArrayList<>();
-            while (parser.nextToken() != JsonToken.END_ARRAY) {
-                items.add(read(parser));
-            }
-            return items;
-        }
-        return String.valueOf(parser.getText());
     }
 }

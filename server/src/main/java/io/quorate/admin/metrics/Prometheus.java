@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -72,13 +73,19 @@ public final class Prometheus implements WebHandler {
         }
     }
 
-    /// Prometheus prefers protobuf when it collects native histograms or creation times, but also accepts text.
     @Override
     public WebResponse answer(WebRequest request) {
+        return answer(request, true);
+    }
+
+    /// Prometheus prefers protobuf when it collects native histograms or creation times, but also accepts text.
+    public WebResponse answer(WebRequest request, boolean namesClients) {
+        Predicate<String> shown = name -> namesClients || !name.startsWith(TopClients.PREFIX);
         String accepted = request.header("accept");
         ExpositionFormatWriter writer = formats.findWriter(
                 accepted == null ? null : PROTOBUF.matcher(accepted).replaceAll(""));
-        return new WebResponse(200, writer.getContentType(), Map.of(), out -> writer.write(out, registry.scrape()));
+        return new WebResponse(
+                200, writer.getContentType(), Map.of(), out -> writer.write(out, registry.scrape(shown)));
     }
 
     private MetricSnapshots collect() {
@@ -87,6 +94,7 @@ public final class Prometheus implements WebHandler {
         Monitor.values(stats, connections).forEach((name, series) -> export(name, series, snapshots));
         snapshots.metricSnapshot(requests(connections.latencies()));
         snapshots.metricSnapshot(role());
+        TopClients.export(stats.clientLoads(), snapshots);
         return snapshots.build();
     }
 

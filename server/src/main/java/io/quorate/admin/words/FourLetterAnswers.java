@@ -3,6 +3,7 @@ package io.quorate.admin.words;
 import io.quorate.admin.Fields;
 import io.quorate.admin.HotPathList;
 import io.quorate.admin.Json;
+import io.quorate.admin.LoadReport;
 import io.quorate.admin.Mode;
 import io.quorate.admin.Numbers;
 import io.quorate.admin.ServerStats;
@@ -28,7 +29,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Answers the four-letter words: ZooKeeper's, `hotp` and `cond`.
+/// Answers the four-letter words: ZooKeeper's, `hotp`, `load` and `cond`.
 ///
 /// Only whitelisted words are executed; `srvr` and `cond` are always allowed. While the server is not serving clients,
 /// most words get ZooKeeper's "not currently serving requests" line.
@@ -55,6 +56,7 @@ public final class FourLetterAnswers implements FourLetterWords {
             "hash",
             "hotp",
             "isro",
+            LoadReport.WORD,
             "mntr",
             "ruok",
             SESSION,
@@ -133,6 +135,7 @@ public final class FourLetterAnswers implements FourLetterWords {
             case "wchs" -> watches();
             case "hash" -> digests(status);
             case "hotp" -> HotPathList.text(stats);
+            case LoadReport.WORD -> Json.of(LoadReport.of(stats).fields()) + "\n";
             case "dirs" -> "datadir_size: " + stats.snapshotBytes() + "\nlogdir_size: " + stats.logBytes() + "\n";
             case "srst" -> {
                 stats.resetTotals();

@@ -137,6 +137,19 @@ public final class AuditLog implements AutoCloseable {
                                 .toString())));
     }
 
+    /// The write of the rules has a line of its own, which does not name the operator.
+    public void clientRuleChanged(String user, String address, String client, String rule, boolean successful) {
+        String line = new AuditLine()
+                .with("user", user)
+                .with("ip", address)
+                .with("operation", "clientRule")
+                .with("client", client)
+                .with("rule", rule)
+                .with("result", successful ? "success" : FAILURE)
+                .toString();
+        add(() -> log(line, successful));
+    }
+
     /// Logs the shutdown and waits until all lines are written. Call it after all producers have stopped.
     @Override
     public void close() {

@@ -1,8 +1,11 @@
 package io.quorate.runtime.http;
 
 import io.quorate.admin.metrics.Prometheus;
+import io.quorate.model.Identity;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.monitoring.LiveServerStats;
+import io.quorate.runtime.rules.RuleException;
+import io.quorate.runtime.rules.RuleStore;
 import io.quorate.transport.web.WebHandler;
 import io.quorate.transport.web.WebRequest;
 import io.quorate.transport.web.WebResponse;
@@ -29,13 +32,16 @@ final class AdminPages implements WebHandler {
     private final LiveServerStats stats;
     private final HttpAuthorizer authorizer;
     private final CanStopPage canStop;
+    private final RuleStore rules;
 
     AdminPages(
             ServerConfig config,
             LiveServerStats stats,
             Prometheus prometheus,
             List<ConsolePages> pages,
-            SnapshotEndpoints snapshots) {
+            SnapshotEndpoints snapshots,
+            RuleStore rules) {
+        this.rules = rules;
         this.pages = pages;
         this.snapshots = snapshots;
         this.stats = stats;
@@ -73,7 +79,7 @@ final class AdminPages implements WebHandler {
             case "/health" ->
                 WebResponse.text(health.isReady() ? 200 : 503, JSON, health.report(guard.allowsReading(request)));
             case "/can-stop" -> canStop.answer(request);
-            case "/metrics" -> prometheus.answer(request);
+            case "/metrics" -> prometheus.answer(request, guard.allowsReading(request));
             default ->
                 WebResponse.text(
                         404,
@@ -123,8 +129,9 @@ final class AdminPages implements WebHandler {
             // No cross-site check is needed: browsers send `Authorization` to another site only after a CORS preflight.
             guard.check(request, false);
             Znode root = tree.find("/");
-            authorizer.check(request, root == null ? List.of() : root.acl());
+            List<Identity> caller = authorizer.check(request, root == null ? List.of() : root.acl());
             return switch (command) {
+                case CLIENT_RULE -> command.succeeded(rules.change(request, caller), Map.of());
                 case SNAPSHOT -> snapshots.snapshot(request, tree);
                 case RESTORE -> snapshots.restore(request);
                 case SHED_CONNECTIONS -> ShedConnectionsCommand.answer(request, stats);
@@ -132,6 +139,8 @@ final class AdminPages implements WebHandler {
             };
         } catch (CommandRejectedException e) {
             return rejected(e.status(), command.primaryName(), e.getMessage());
+        } catch (RuleException e) {
+            return rejected(e.status(), command.primaryName(), e.sentence());
         } catch (InterruptedException ignored) {
             Thread.currentThread().interrupt();
             return rejected(503, command.primaryName(), "The server is stopping.");

@@ -9,6 +9,7 @@ import io.quorate.runtime.configuration.TlsKeys;
 import io.quorate.runtime.lifecycle.BackgroundTimer;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
 import io.quorate.runtime.monitoring.LiveServerStats;
+import io.quorate.runtime.rules.RuleStore;
 import io.quorate.transport.PortUnavailableException;
 import io.quorate.transport.tls.Encryption;
 import io.quorate.transport.web.WebHandler;
@@ -34,6 +35,7 @@ public record AdminPorts(ShutdownSequence shutdown) {
             ServerConfig config,
             LiveServerStats stats,
             SnapshotEndpoints snapshots,
+            RuleStore rules,
             ShutdownSequence shutdown,
             Executor whenReady) {
         ServerConfig.Admin admin = config.admin();
@@ -48,11 +50,11 @@ public record AdminPorts(ShutdownSequence shutdown) {
             boolean hasConsole = !"false".equals(System.getProperty(CONSOLE_PROPERTY));
             List<ConsolePages> pages = ServiceLoader.load(ConsolePages.Provider.class).stream()
                     .filter(found -> hasConsole)
-                    .map(found -> found.get().open(stats))
+                    .map(found -> found.get().open(stats, rules))
                     .toList();
             pages.forEach(more -> shutdown.add(more::close));
             WebHandler adminPages = new LazyHandler(
-                    () -> new AdminPages(config, stats, new Prometheus(stats, window, true), pages, snapshots));
+                    () -> new AdminPages(config, stats, new Prometheus(stats, window, true), pages, snapshots, rules));
             OptionalInt bound = ports.open(
                     pages.isEmpty() ? "the HTTP admin server" : "the HTTP admin server and the console",
                     "admin.serverPort",

@@ -3,12 +3,13 @@ package io.quorate.runtime.http;
 import io.quorate.admin.Fields;
 import io.quorate.admin.HotPathList;
 import io.quorate.admin.Json;
+import io.quorate.admin.LoadReport;
 import io.quorate.admin.ServerStats;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The commands of ZooKeeper's HTTP admin server, with the same aliases, fields and layout, plus `hot_paths`.
+/// The commands of ZooKeeper's HTTP admin server, with the same aliases, fields and layout, and a few more.
 ///
 /// Each reply ends with `command`, the primary name, and `error`, which is null on success.
 final class Commands {
@@ -26,6 +27,7 @@ final class Commands {
         SessionAndWatchFields sessions = new SessionAndWatchFields(stats);
         // In alphabetical order, as the index lists them.
         all = List.of(
+                Command.query("client_load load", () -> LoadReport.of(stats).fields()),
                 Command.query("configuration conf config", server::configuration),
                 Command.action("connection_stat_reset crst", stats::resetConnections),
                 Command.query("connections cons", server::connections),

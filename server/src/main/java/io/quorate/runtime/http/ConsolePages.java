@@ -1,6 +1,7 @@
 package io.quorate.runtime.http;
 
 import io.quorate.runtime.monitoring.LiveServerStats;
+import io.quorate.runtime.rules.RuleStore;
 import io.quorate.transport.web.WebHandler;
 
 /// Pages that another jar, such as the console, adds to the admin server. They are loaded with `ServiceLoader`,
@@ -13,6 +14,6 @@ public interface ConsolePages extends WebHandler, AutoCloseable {
 
     /// Registered in `META-INF/services`.
     interface Provider {
-        ConsolePages open(LiveServerStats stats);
+        ConsolePages open(LiveServerStats stats, RuleStore rules);
     }
 }

@@ -17,8 +17,9 @@ record HttpAuthorizer(AuthSettings settings) {
             List.of(Acl.READ, Acl.WRITE, Acl.CREATE, Acl.DELETE, Acl.ADMIN);
 
     /// @param acl the ACL of the znode that guards the command
+    /// @return the caller's identities
     /// @throws CommandRejectedException with ZooKeeper's status and message
-    void check(WebRequest request, List<Acl> acl) throws CommandRejectedException {
+    List<Identity> check(WebRequest request, List<Acl> acl) throws CommandRejectedException {
         String header = request.header("authorization");
         if (header == null) {
             throw new CommandRejectedException(401, "Auth info is missing for the command");
@@ -31,6 +32,7 @@ record HttpAuthorizer(AuthSettings settings) {
         if (!ALL_PERMISSIONS.stream().allMatch(permission -> settings.allows(acl, permission, identities))) {
             throw new CommandRejectedException(403, "Not authorized");
         }
+        return identities;
     }
 
     private List<Identity> identities(String[] words, WebRequest request) {

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The HTTP commands that need all permissions on the root znode.
 enum ProtectedCommand {
+    CLIENT_RULE("POST", null),
     SNAPSHOT("GET", "snap"),
     RESTORE("POST", "rest"),
     SHED_CONNECTIONS("POST", "shed"),

@@ -43,7 +43,8 @@ public interface LocalServer {
         }
     }
 
-    private static void end(Session session) {
+    /// Closes the session, if the server still replies.
+    static void end(Session session) {
         try {
             session.call(new Request.Bare(OpCode.CLOSE_SESSION));
         } catch (IOException ignored) {
@@ -72,7 +73,7 @@ public interface LocalServer {
             this.code = code;
         }
 
-        boolean is(ErrorCode error) {
+        public boolean is(ErrorCode error) {
             return code == error.code();
         }
     }

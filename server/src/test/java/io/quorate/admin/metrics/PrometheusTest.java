@@ -50,6 +50,25 @@ final class PrometheusTest {
     }
 
     @Test
+    void onlyTheTopFiveClientsAreNamed() throws IOException {
+        var server = new FixedServerStats(FixedServerStats.LEADER);
+        var prometheus = new Prometheus(server, new QuantileWindow(server), false);
+        var request = new WebRequest(
+                "GET", "/", Map.of(), Map.of(), InetAddress.getLoopbackAddress(), null, InputStream.nullInputStream());
+        var named = new ByteArrayOutputStream();
+        var unnamed = new ByteArrayOutputStream();
+        prometheus.answer(request).content().writeTo(named);
+        prometheus.answer(request, false).content().writeTo(unnamed);
+
+        assertThat(named.toString(StandardCharsets.UTF_8))
+                .contains("top_client_requests_per_second{key=\"digest:app4\"} 2.5")
+                .doesNotContain("app5");
+        assertThat(unnamed.toString(StandardCharsets.UTF_8))
+                .contains("znode_count")
+                .doesNotContain("digest:app");
+    }
+
+    @Test
     void namesAreZooKeepers() throws IOException {
         assertThat(lines(false))
                 .contains(

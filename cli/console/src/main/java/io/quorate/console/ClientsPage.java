@@ -1,0 +1,47 @@
+package io.quorate.console;
+
+import io.quorate.admin.Fields;
+import io.quorate.admin.LoadReport;
+import io.quorate.client.ServerAddress;
+import io.quorate.load.EnsembleLoad;
+import io.quorate.load.ServerLoad;
+import io.quorate.probe.Probe;
+import io.quorate.runtime.monitoring.LiveServerStats;
+import io.quorate.runtime.rules.RuleException;
+import io.quorate.runtime.rules.RuleStore;
+import io.quorate.transport.web.WebRequest;
+import io.quorate.tree.Tree;
+import java.util.List;
+
+/// The load of clients on all servers, and the rules for them.
+record ClientsPage(LiveServerStats stats, VisitorSessions visitors, RuleStore rules, PeerProbe secure) {
+    /// GET lists them. POST takes the parameters of the HTTP command `client_rule`, and needs the same permissions.
+    Fields answer(WebRequest request) throws HttpErrorException, InterruptedException {
+        return switch (request.method()) {
+            case "GET" -> list();
+            case "POST" -> change(request);
+            default -> throw new HttpErrorException(405, "A change of the rules needs the method POST.");
+        };
+    }
+
+    private Fields list() throws InterruptedException {
+        boolean onlyTls = !stats.hasPlainPort();
+        ServerLoad own = ServerLoad.of(ServerAddress.parse(stats.clientAddress()), LoadReport.of(stats));
+        EnsembleLoad.Query query = (address, tls) -> ServerLoad.ask(address, tls ? secure.current() : Probe.PLAIN);
+        return EnsembleLoad.complete(List.of(own), onlyTls, query).fields();
+    }
+
+    private Fields change(WebRequest request) throws HttpErrorException, InterruptedException {
+        Tree tree = stats.tree();
+        if (tree == null) {
+            throw new HttpErrorException(503, "This server is looking for a leader.");
+        }
+        Visitor visitor = visitors.visitor(request);
+        visitor.requireAllOnRoot(tree);
+        try {
+            return rules.change(request, visitor.identities());
+        } catch (RuleException e) {
+            throw new HttpErrorException(e.status(), e.sentence());
+        }
+    }
+}

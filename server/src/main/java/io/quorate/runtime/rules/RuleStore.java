@@ -1,0 +1,136 @@
+package io.quorate.runtime.rules;
+
+import io.quorate.admin.Fields;
+import io.quorate.auth.AuthSettings;
+import io.quorate.model.Acl;
+import io.quorate.model.ErrorCode;
+import io.quorate.model.Identity;
+import io.quorate.model.OpCode;
+import io.quorate.model.ZnodePath;
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Response;
+import io.quorate.replica.fairness.ClientNames;
+import io.quorate.replica.fairness.ClientRule;
+import io.quorate.runtime.audit.AuditLog;
+import io.quorate.runtime.membership.LocalServer;
+import io.quorate.runtime.membership.OwnSession;
+import io.quorate.runtime.monitoring.LiveServerStats;
+import io.quorate.transport.web.WebRequest;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Writes the rules to their znode, as the super user in a session of the server with itself. These are ordinary
+/// writes, so a ZooKeeper leader commits them too. Thread-safe.
+public record RuleStore(LiveServerStats stats, @Nullable AuditLog audit) {
+    private static final Logger LOG = LoggerFactory.getLogger("io.quorate.Clients");
+
+    /// An attempt fails only if another operator's change succeeds.
+    private static final int MAX_ATTEMPTS = 20;
+
+    /// Blocks until the change is committed, and returns the fields of the reply.
+    ///
+    /// @param operator the identities with which the caller has authorized the request
+    public Fields change(WebRequest request, List<Identity> operator) throws RuleException {
+        RuleChange change = RuleChange.parse(request.parameters());
+        AuthSettings auth = stats.config().auth();
+        String client = change.client();
+        boolean seen =
+                stats.clientLoads().stream().anyMatch(load -> load.client().equals(client));
+        String scheme = client.substring(0, client.indexOf(':'));
+        if (change.action() != null && !seen && auth.schemes().named(scheme) == null) {
+            throw new RuleException(
+                    400,
+                    "No client can be named " + client + ": this server has no authentication scheme " + scheme + ".");
+        }
+        String user = ClientNames.of(operator, auth);
+        String address = request.from().getHostAddress();
+        boolean stored = false;
+        try {
+            store(change);
+            stored = true;
+        } catch (IOException e) {
+            throw new RuleException(
+                    503, "The change is not confirmed: " + e.getMessage() + ". List the rules, and try again.");
+        } finally {
+            LOG.info(
+                    "The operator {} at {} {} the rules for client {}: {}",
+                    user,
+                    address,
+                    stored ? "has changed" : "has tried to change",
+                    client,
+                    change.text());
+            if (audit != null) {
+                audit.clientRuleChanged(user, address, client, change.text(), stored);
+            }
+        }
+        return new Fields().with("client", client).with("seen_here", seen);
+    }
+
+    private void store(RuleChange change) throws IOException, RuleException {
+        try (OwnSession session = OwnSession.open(stats)) {
+            try {
+                for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+                    if (tryToStore(change, session)) {
+                        return;
+                    }
+                }
+                throw new RuleException(409, "Too many changes of the rules are in progress. Try again.");
+            } finally {
+                LocalServer.end(session);
+            }
+        }
+    }
+
+    /// Returns false if the rules have changed meanwhile.
+    private static boolean tryToStore(RuleChange change, OwnSession session) throws IOException, RuleException {
+        session.call(new Request.PathOnly(OpCode.SYNC, ClientRule.PATH));
+        List<Request> writes = new ArrayList<>();
+        if (protectAndRead(ZnodePath.CLIENT_RULES, session) == null) {
+            writes.add(create(ZnodePath.CLIENT_RULES));
+        }
+        Response.Data stored = protectAndRead(ClientRule.PATH, session);
+        byte[] before = stored == null ? null : stored.data();
+        byte[] after = ClientRule.encode(
+                change.applyTo(before == null ? List.of() : ClientRule.decode(before), System.currentTimeMillis()));
+        if (stored == null) {
+            writes.add(create(ClientRule.PATH));
+        }
+        writes.add(new Request.SetData(
+                ClientRule.PATH, after, stored == null ? 0 : stored.stat().version()));
+        var reply = (Response.Multi) session.call(new Request.Multi(OpCode.MULTI, writes));
+        for (Response.Result result : reply.results()) {
+            if (result.error() == ErrorCode.BAD_VERSION || result.error() == ErrorCode.NODE_EXISTS) {
+                return false;
+            }
+            if (result.error() != ErrorCode.OK) {
+                throw new LocalServer.RejectedException(result.error().code());
+            }
+        }
+        return true;
+    }
+
+    /// Returns null if the znode is missing. A ZooKeeper leader lets any client create it, with any ACL.
+    private static Response.@Nullable Data protectAndRead(String path, OwnSession session) throws IOException {
+        try {
+            var current = (Response.AclAndStat) session.call(new Request.PathOnly(OpCode.GET_ACL, path));
+            if (!current.acl().equals(Acl.READ_ONLY)) {
+                session.call(new Request.SetAcl(path, List.copyOf(Acl.READ_ONLY), -1));
+            }
+            return (Response.Data) session.call(new Request.Watchable(OpCode.GET_DATA, path, false));
+        } catch (LocalServer.RejectedException e) {
+            if (e.is(ErrorCode.NO_NODE)) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    /// At the memory limit, only empty znodes and small updates are accepted.
+    private static Request create(String path) {
+        return new Request.Create(OpCode.CREATE, path, new byte[0], List.copyOf(Acl.READ_ONLY), 0, 0);
+    }
+}

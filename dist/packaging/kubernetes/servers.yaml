@@ -33,7 +33,7 @@ spec:
   template:
     metadata:
       annotations:
-        checksum/config: 962a17ab9902a53e987fae69d52604fa78b26218a75f402b0a057c0cd0fd22bc
+        checksum/config: 8c2a2a4c29e5494385b88fcae9b9afcc3495cbc351880286981f8f97b92c4d63
       labels:
         app.kubernetes.io/name: quorate
     spec:

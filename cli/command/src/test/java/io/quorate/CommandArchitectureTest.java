@@ -39,6 +39,7 @@ final class CommandArchitectureTest {
         "io.quorate.client..",
         "io.quorate.conditions..",
         "io.quorate.console..",
+        "io.quorate.load..",
         "io.quorate.probe..",
         "io.quorate.recipe..",
         "io.quorate.subtree.."

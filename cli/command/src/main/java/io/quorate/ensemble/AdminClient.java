@@ -1,11 +1,14 @@
 package io.quorate.ensemble;
 
 import io.quorate.admin.Json;
+import io.quorate.admin.LoadReport;
+import io.quorate.client.ServerAddress;
 import io.quorate.client.Tls;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.CommandException;
 import io.quorate.command.Credentials;
 import io.quorate.command.PrintableText;
+import io.quorate.load.ServerLoad;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.client.ShedStep;
 import java.io.IOException;
@@ -13,6 +16,7 @@ import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -34,10 +40,18 @@ public record AdminClient(
     /// Longer than a server waits for a change of leader.
     private static final int REPLY_MILLIS = 20_000;
 
-    private static final int MAX_REPLY_BYTES = 1 << 16;
+    private static final int MAX_REPLY_BYTES = 1 << 22;
 
-    /// @param fields see {@link Json#fields}
-    private record Reply(int status, boolean asksForToken, Map<String, String> fields) {
+    private record Reply(int status, boolean asksForToken, String body) {
+        /// See {@link Json#fields}; empty if the body is no JSON object.
+        Map<String, String> fields() {
+            try {
+                return Json.fields(body.getBytes(StandardCharsets.UTF_8));
+            } catch (IOException ignored) {
+                return Map.of();
+            }
+        }
+
         boolean isForbidden() {
             return !asksForToken && (status == 401 || status == 403);
         }
@@ -46,6 +60,10 @@ public record AdminClient(
     /// Whether the port belongs to this server, as far as it tells without credentials. Another program, or a server
     /// of another ensemble, may have the default port.
     boolean belongsTo(Contact contact) {
+        return belongsTo(contact.address(), contact.session()::isMadeBy);
+    }
+
+    boolean belongsTo(ServerAddress clientPort, Predicate<ServerId> hasId) {
         try {
             Reply reply = send("GET", "configuration", null);
             String id = reply.fields().getOrDefault("server_id", "");
@@ -53,9 +71,9 @@ public record AdminClient(
                 throw tokenProblem();
             }
             return id.matches("\\d{1,18}")
-                    && contact.session().isMadeBy(new ServerId(Long.parseLong(id)))
+                    && hasId.test(new ServerId(Long.parseLong(id)))
                     && (port.https()
-                            || Integer.toString(contact.address().port())
+                            || Integer.toString(clientPort.port())
                                     .equals(reply.fields().get("client_port")));
         } catch (IOException ignored) {
             return false;
@@ -67,16 +85,62 @@ public record AdminClient(
     /// @return the former leader, if the server names it
     /// @throws CommandException with the reason and the remedy
     public Optional<String> changeLeader(ServerId server) {
-        Reply reply = sendAuthorized("leader_change?server=" + server);
-        requirePermission(reply, "a change of leader");
+        Reply reply = change("leader_change?server=" + server, "a change of leader");
         if (reply.status() == 200 && server.toString().equals(reply.fields().get("leader_id"))) {
             return Optional.ofNullable(reply.fields().get("previous_leader_id")).filter(id -> !id.isEmpty());
         }
+        throw failure("leader_change", reply);
+    }
+
+    /// Returns when the change is committed.
+    void changeRule(Map<String, String> parameters) {
+        String query = parameters.entrySet().stream()
+                .map(one -> one.getKey() + "=" + URLEncoder.encode(one.getValue(), StandardCharsets.UTF_8))
+                .collect(Collectors.joining("&"));
+        Reply reply = change("client_rule?" + query, "a change of the rules");
+        if (reply.status() != 200 || !reply.fields().containsKey("client")) {
+            throw failure("client_rule", reply);
+        }
+    }
+
+    /// @param address of the server's client port; null to ask for it
+    ServerLoad load(@Nullable ServerAddress address) {
+        try {
+            Reply reply = send("GET", "client_load", null);
+            LoadReport report = LoadReport.parse(reply.body()).orElseThrow(() -> failure("client_load", reply));
+            return ServerLoad.of(address == null ? clientAddress() : address, report);
+        } catch (IOException e) {
+            throw unreachable(e);
+        }
+    }
+
+    private @Nullable ServerAddress clientAddress() throws IOException {
+        String number = send("GET", "configuration", null).fields().getOrDefault("client_port", "");
+        return number.matches("[1-9]\\d{0,4}")
+                ? new ServerAddress(port.address().host(), Integer.parseInt(number))
+                : null;
+    }
+
+    private Reply change(String command, String subject) {
+        Reply reply = sendAuthorized(command);
+        if (reply.isForbidden()) {
+            throw new CommandException("Not allowed: " + subject + " needs all permissions on the znode /. "
+                    + (credentials == null ? "Give" : "This user lacks them, or the password is wrong. Give")
+                    + " --auth USER:PASSWORD (or " + ClientConfiguration.AUTH_VARIABLE + ") of a user who has them, or"
+                    + " of the super user.");
+        }
+        return reply;
+    }
+
+    private CommandException failure(String command, Reply reply) {
+        if (reply.asksForToken()) {
+            return tokenProblem();
+        }
         String error = reply.fields().getOrDefault("error", "");
-        throw new CommandException(
-                reply.status() != 200 && !error.isEmpty()
+        return new CommandException(
+                !error.isEmpty() && !error.startsWith("Unknown command")
                         ? PrintableText.of(error)
-                        : port + " has no command " + port.commandsPath() + "/leader_change (HTTP " + reply.status()
+                        : port + " has no command " + port.commandsPath() + "/" + command + " (HTTP " + reply.status()
                                 + "). ZooKeeper and earlier releases lack it. Name the admin port of another server"
                                 + " with --admin HOST:PORT.");
     }
@@ -122,15 +186,20 @@ public record AdminClient(
                 }
             }
             return send("POST", command, "ip");
-        } catch (SSLException e) {
-            throw new CommandException("TLS with " + port + " fails: " + e.getMessage() + ". Give"
+        } catch (IOException e) {
+            throw unreachable(e);
+        }
+    }
+
+    private CommandException unreachable(IOException e) {
+        if (e instanceof SSLException) {
+            return new CommandException("TLS with " + port + " fails: " + e.getMessage() + ". Give"
                     + " --client-configuration FILE with zookeeper.ssl.trustStore.location and, if the port requires a"
                     + " certificate, zookeeper.ssl.keyStore.location.");
-        } catch (IOException e) {
-            throw new CommandException("The admin port " + port + " does not reply: " + e.getMessage() + ". By default"
-                    + " it accepts connections from its own machine only (admin.serverAddress). With"
-                    + " admin.forceHttps, use --admin https://HOST:PORT.");
         }
+        return new CommandException("The admin port " + port + " does not reply: " + e.getMessage() + ". By default"
+                + " it accepts connections from its own machine only (admin.serverAddress). With"
+                + " admin.forceHttps, use --admin https://HOST:PORT.");
     }
 
     private CommandException tokenProblem() {
@@ -158,7 +227,7 @@ public record AdminClient(
                 return new Reply(
                         status,
                         status == 401 && "Bearer".equals(http.getHeaderField("WWW-Authenticate")),
-                        body == null ? Map.of() : fields(body.readNBytes(MAX_REPLY_BYTES)));
+                        body == null ? "" : new String(body.readNBytes(MAX_REPLY_BYTES), StandardCharsets.UTF_8));
             }
         } finally {
             http.disconnect();
@@ -190,15 +259,6 @@ public record AdminClient(
         } catch (IllegalArgumentException e) {
             // Its message would show the secret.
             throw new CommandException("The token and the credentials must be one line each.");
-        }
-    }
-
-    /// Empty if the body is no JSON object.
-    private static Map<String, String> fields(byte[] body) {
-        try {
-            return Json.fields(body);
-        } catch (IOException ignored) {
-            return Map.of();
         }
     }
 }

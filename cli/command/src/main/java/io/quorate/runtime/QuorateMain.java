@@ -4,6 +4,7 @@ import io.quorate.backup.BackupCommand;
 import io.quorate.backup.RestoreCommand;
 import io.quorate.command.Subcommand;
 import io.quorate.doctor.DoctorCommand;
+import io.quorate.ensemble.ClientsCommand;
 import io.quorate.ensemble.LeaderCommand;
 import io.quorate.ensemble.RebalanceCommand;
 import io.quorate.ensemble.ReloadCommand;
@@ -42,6 +43,7 @@ public final class QuorateMain extends Subcommand {
             LeaderCommand.class,
             ReloadCommand.class,
             TopCommand.class,
+            ClientsCommand.class,
             DoctorCommand.class,
             MigrateCommand.class,
             BackupCommand.class,

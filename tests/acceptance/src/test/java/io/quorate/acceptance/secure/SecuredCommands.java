@@ -37,7 +37,13 @@ final class SecuredCommands {
 
     /// The same for commands that share their code with those, or open no connection.
     List<Executable> furtherThatWork() {
-        return List.of(this::zkCli, this::zkServerStatus, this::backupByConfig, this::history, this::migrateLocal);
+        return List.of(
+                this::zkCli,
+                this::zkServerStatus,
+                this::backupByConfig,
+                this::history,
+                this::migrateLocal,
+                this::clients);
     }
 
     /// Without the client configuration.
@@ -117,6 +123,15 @@ final class SecuredCommands {
             assertThat(outcome.out()).contains("\"verdict\":\"never\"", "\"in_sync\":[1,2]");
             assertThat(outcome.exitCode()).isEqualTo(1);
         });
+    }
+
+    /// Finds the admin port and its token.
+    private void clients() {
+        assertThat(quorate("clients", "limit", "digest:app", "5", "--server", servers))
+                .contains("is limited");
+        assertThat(quorate("clients", "--json", "--server", servers))
+                .contains("digest:app")
+                .containsPattern("reports.*reports");
     }
 
     private void zkServerStatus() {

@@ -1,0 +1,96 @@
+package io.quorate.ensemble;
+
+import io.quorate.client.ServerAddress;
+import io.quorate.command.ClientConfiguration;
+import io.quorate.command.CommandException;
+import io.quorate.installation.LocalConfigs;
+import io.quorate.model.ServerId;
+import io.quorate.probe.Hosts;
+import io.quorate.runtime.configuration.ServerConfig;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The checked {@link AdminOptions}, and the search for admin ports.
+record AdminAccess(
+        List<ServerAddress> listed,
+        @Nullable ServerConfig config,
+        @Nullable AdminPort admin,
+        @Nullable Path tokenFile,
+        ClientConfiguration configuration,
+        ServerSessions sessions,
+        int defaultPort) {
+    /// A running server, by its client port and by what is known of its id.
+    record Candidate(ServerAddress address, Predicate<ServerId> hasId) {}
+
+    /// The port of `--admin`, or else of `--config`.
+    Optional<AdminClient> named() {
+        return Optional.ofNullable(admin != null || config == null ? admin : AdminPort.of(config))
+                .map(this::client);
+    }
+
+    private AdminClient client(AdminPort port) {
+        return new AdminClient(
+                tokenFile == null ? port : port.withToken(tokenFile), configuration, sessions.credentials());
+    }
+
+    /// Whether the configuration of this server is on this machine.
+    boolean isLocal(ServerAddress server) {
+        return localConfigs().stream().anyMatch(one -> LocalServers.listensAt(one, server));
+    }
+
+    private List<ServerConfig> localConfigs() {
+        return Stream.concat(Stream.ofNullable(config), LocalConfigs.running().stream())
+                .toList();
+    }
+
+    /// Prefers servers on this machine, whose configurations say where the port is.
+    ///
+    /// @throws CommandException if none of them has a port that this command can use
+    AdminClient find(List<Candidate> candidates) {
+        List<ServerConfig> local = localConfigs();
+        CommandException problem = null;
+        List<Candidate> elsewhere = new ArrayList<>();
+        for (Candidate candidate : candidates) {
+            Optional<ServerConfig> own = local.stream()
+                    .filter(one -> LocalServers.listensAt(one, candidate.address()))
+                    .findFirst();
+            if (own.isEmpty()) {
+                elsewhere.add(candidate);
+                continue;
+            }
+            try {
+                return client(AdminPort.of(own.get()));
+            } catch (CommandException e) {
+                problem = e;
+            }
+        }
+        for (Candidate candidate : elsewhere) {
+            try {
+                AdminClient client = client(likelyPort(candidate.address()));
+                if (client.belongsTo(candidate.address(), candidate.hasId())) {
+                    return client;
+                }
+            } catch (CommandException e) {
+                problem = e;
+            }
+        }
+        throw problem != null
+                ? problem
+                : new CommandException(
+                        "No admin port of this ensemble was found that this machine can reach. By default"
+                                + " a server opens it for its own machine only: run this command there, with --config ZOO_CFG."
+                                + " Or name it with --admin HOST:PORT. If it is off, remove admin.enableServer=false and restart"
+                                + " that server.");
+    }
+
+    private AdminPort likelyPort(ServerAddress server) {
+        // A password must not cross the network in plain text if the user has asked for TLS.
+        boolean https = sessions.probe().requiresTls() && !Hosts.isThisMachine(server.host());
+        return new AdminPort(https, new ServerAddress(server.host(), defaultPort), AdminPort.DEFAULT_PATH, null);
+    }
+}

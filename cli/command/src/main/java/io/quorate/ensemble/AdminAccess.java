@@ -4,12 +4,15 @@ import io.quorate.client.ServerAddress;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.CommandException;
 import io.quorate.installation.LocalConfigs;
+import io.quorate.installation.ReportedAdminPort;
 import io.quorate.model.ServerId;
 import io.quorate.probe.Hosts;
+import io.quorate.probe.RunningServer;
 import io.quorate.runtime.configuration.ServerConfig;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -24,6 +27,8 @@ record AdminAccess(
         ClientConfiguration configuration,
         ServerSessions sessions,
         int defaultPort) {
+    private static final int TIMEOUT_MILLIS = 3_000;
+
     /// A running server, by its client port and by what is known of its id.
     record Candidate(ServerAddress address, Predicate<ServerId> hasId) {}
 
@@ -71,8 +76,9 @@ record AdminAccess(
         }
         for (Candidate candidate : elsewhere) {
             try {
-                AdminClient client = client(likelyPort(candidate.address()));
-                if (client.belongsTo(candidate.address(), candidate.hasId())) {
+                AdminClient client =
+                        likelyPort(candidate.address()).map(this::client).orElse(null);
+                if (client != null && client.belongsTo(candidate.address(), candidate.hasId())) {
                     return client;
                 }
             } catch (CommandException e) {
@@ -88,9 +94,16 @@ record AdminAccess(
                                 + " that server.");
     }
 
-    private AdminPort likelyPort(ServerAddress server) {
+    /// Empty if the server reports that it has none for this machine.
+    private Optional<AdminPort> likelyPort(ServerAddress server) {
         // A password must not cross the network in plain text if the user has asked for TLS.
         boolean https = sessions.probe().requiresTls() && !Hosts.isThisMachine(server.host());
-        return new AdminPort(https, new ServerAddress(server.host(), defaultPort), AdminPort.DEFAULT_PATH, null);
+        RunningServer asked = new RunningServer(server, Map.of(), "").askAlso("envi", sessions.probe(), TIMEOUT_MILLIS);
+        if (ReportedAdminPort.isKnown(asked)) {
+            return ReportedAdminPort.of(asked)
+                    .map(port -> new AdminPort(https || port.https(), port.address(), port.commandsPath(), null));
+        }
+        return Optional.of(
+                new AdminPort(https, new ServerAddress(server.host(), defaultPort), AdminPort.DEFAULT_PATH, null));
     }
 }

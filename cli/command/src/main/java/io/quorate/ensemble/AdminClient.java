@@ -85,7 +85,8 @@ public record AdminClient(
     /// @return the former leader, if the server names it
     /// @throws CommandException with the reason and the remedy
     public Optional<String> changeLeader(ServerId server) {
-        Reply reply = change("leader_change?server=" + server, "a change of leader");
+        Reply reply = sendAuthorized("leader_change?server=" + server);
+        requirePermission(reply, "a change of leader");
         if (reply.status() == 200 && server.toString().equals(reply.fields().get("leader_id"))) {
             return Optional.ofNullable(reply.fields().get("previous_leader_id")).filter(id -> !id.isEmpty());
         }
@@ -97,7 +98,8 @@ public record AdminClient(
         String query = parameters.entrySet().stream()
                 .map(one -> one.getKey() + "=" + URLEncoder.encode(one.getValue(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining("&"));
-        Reply reply = change("client_rule?" + query, "a change of the rules");
+        Reply reply = sendAuthorized("client_rule?" + query);
+        requirePermission(reply, "a change of the rules");
         if (reply.status() != 200 || !reply.fields().containsKey("client")) {
             throw failure("client_rule", reply);
         }
@@ -119,17 +121,6 @@ public record AdminClient(
         return number.matches("[1-9]\\d{0,4}")
                 ? new ServerAddress(port.address().host(), Integer.parseInt(number))
                 : null;
-    }
-
-    private Reply change(String command, String subject) {
-        Reply reply = sendAuthorized(command);
-        if (reply.isForbidden()) {
-            throw new CommandException("Not allowed: " + subject + " needs all permissions on the znode /. "
-                    + (credentials == null ? "Give" : "This user lacks them, or the password is wrong. Give")
-                    + " --auth USER:PASSWORD (or " + ClientConfiguration.AUTH_VARIABLE + ") of a user who has them, or"
-                    + " of the super user.");
-        }
-        return reply;
     }
 
     private CommandException failure(String command, Reply reply) {

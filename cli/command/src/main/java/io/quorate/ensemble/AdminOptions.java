@@ -30,7 +30,7 @@ final class AdminOptions {
     @Option(
             names = "--admin",
             paramLabel = "[https://]HOST:PORT",
-            description = "The admin port of any server (default: that of a server on this machine, or port 8080).")
+            description = "The admin port of any server (default: of a server on this machine, from envi, or 8080).")
     private @Nullable String admin;
 
     @Option(

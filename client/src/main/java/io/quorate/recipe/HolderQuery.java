@@ -15,7 +15,12 @@ public final class HolderQuery extends Recipe<Optional<String>> {
 
     @Override
     void advance() {
-        send(Requests.sync(path), ignored -> {});
+        send(Requests.sync(path), reply -> {
+            // A server that requires a login answers only the first request.
+            if (reply.is(ErrorCode.SESSION_CLOSED_REQUIRE_AUTH)) {
+                fail(reply);
+            }
+        });
         send(Requests.getChildren(path), reply -> {
             List<String> names = Requests.children(reply);
             String first = names == null ? null : QueueNames.first(names);
@@ -24,8 +29,7 @@ public final class HolderQuery extends Recipe<Optional<String>> {
             } else if (names != null) {
                 succeed(Optional.empty());
             } else if (!reply.isTemporary()) {
-                result.completeExceptionally(new RecipeFailure(reply.code(), path, null));
-                finish();
+                fail(reply);
             }
         });
     }
@@ -35,6 +39,11 @@ public final class HolderQuery extends Recipe<Optional<String>> {
             byte[] data = reply.body() instanceof Response.Data found ? found.data() : null;
             succeed(Optional.of(data == null ? "" : new String(data, StandardCharsets.UTF_8)));
         }
+    }
+
+    private void fail(Reply reply) {
+        result.completeExceptionally(new RecipeFailure(reply.code(), path, null));
+        finish();
     }
 
     private void succeed(Optional<String> owner) {

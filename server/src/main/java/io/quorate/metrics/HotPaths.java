@@ -26,7 +26,7 @@ final class HotPaths {
 
     private int samples;
 
-    private volatile Minute current;
+    private Minute current;
 
     /// The previous minute; null if it had no accesses.
     private @Nullable Minute previous;
@@ -54,7 +54,6 @@ final class HotPaths {
         if (--toSkip < 0) {
             toSkip = sample(path);
         }
-        current.subtrees().add(path);
     }
 
     /// Records a sample, and returns how many accesses to skip next.
@@ -62,6 +61,9 @@ final class HotPaths {
         int weight = sampleWeight;
         rotate(nanoClock.getAsLong());
         current.paths().add(LongPaths.shortened(path), weight);
+        if (current.subtrees().wants(weight)) {
+            current.subtrees().add(path);
+        }
         if (++samples == SAMPLES_PER_HALVING) {
             samples = 0;
             sampleWeight *= 2;

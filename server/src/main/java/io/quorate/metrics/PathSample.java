@@ -23,18 +23,24 @@ public final class PathSample {
     /// The accesses that each sampled path stands for; a power of two.
     private volatile int weight = 1;
 
-    public void add(String path) {
-        if ((ThreadLocalRandom.current().nextInt() & (weight - 1)) == 0) {
-            keep(path.length() <= MAX_CHARS ? path : parent(path.substring(0, MAX_CHARS)));
+    /// Whether to {@link #add} a random one of this many accesses.
+    public boolean wants(int accesses) {
+        while (weight < accesses) {
+            halve();
+        }
+        return (ThreadLocalRandom.current().nextInt() & (weight - 1)) < accesses;
+    }
+
+    public synchronized void add(String path) {
+        paths.add(path.length() <= MAX_CHARS ? path : parent(path.substring(0, MAX_CHARS)));
+        if (paths.size() >= CAPACITY) {
+            halve();
         }
     }
 
-    private synchronized void keep(String path) {
-        paths.add(path);
-        if (paths.size() >= CAPACITY) {
-            paths.removeIf(ignored -> ThreadLocalRandom.current().nextBoolean());
-            weight = Math.max(weight, 2 * weight);
-        }
+    private synchronized void halve() {
+        paths.removeIf(ignored -> ThreadLocalRandom.current().nextBoolean());
+        weight = Math.max(weight, 2 * weight);
     }
 
     /// The estimated accesses of the smallest busy subtrees. Each leaves out the busy subtrees within it.

@@ -59,11 +59,27 @@ public final class FairQueue<F> {
 
     /// Removes the flow whose turn it is; there must be one. The caller charges the turn, and may add the flow again.
     public F remove() {
+        Share<F> next = next();
+        advanceTo(next.charged);
+        return next.flows.remove();
+    }
+
+    /// Whether the next turn begins before this virtual time; there must be one.
+    public boolean isNextBefore(long time) {
+        return next().charged < time;
+    }
+
+    /// Forgives the charges up to this virtual time, and returns the current one.
+    public long advanceTo(long time) {
+        virtualTime = Math.max(virtualTime, time);
+        return virtualTime;
+    }
+
+    private Share<F> next() {
         while (true) {
             Share<F> first = waiting.element();
             if (first.isWaiting() && (first.rank == first.charged || waiting.size() == 1)) {
-                virtualTime = Math.max(virtualTime, first.charged);
-                return first.flows.remove();
+                return first;
             }
             waiting.remove().isRanked = false;
             if (first.isWaiting()) {

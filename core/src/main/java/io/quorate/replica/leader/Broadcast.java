@@ -309,9 +309,7 @@ public final class Broadcast implements Upstream {
         forwardedRevalidations.runUpTo(proposals.committed());
         history.apply(proposals.committed(), this::beforeApplying, this::onApplied);
         localRevalidations.runUpTo(history.tree().zxid());
-        proposals.window().adapt(proposals.committed(), clock.nowNanos());
-        waiting.release();
-        proposals.window().startProbe(history.lastLogged(), clock.nowNanos());
+        waiting.release(proposals.committed());
     }
 
     private void beforeCommit(Zxid next) {

@@ -51,6 +51,10 @@ final class ProposalWindow {
         return operations * OPERATION_COST + txn.encoded().length;
     }
 
+    long minCost() {
+        return minCost;
+    }
+
     boolean hasRoom() {
         return outstanding < limit;
     }
@@ -74,9 +78,10 @@ final class ProposalWindow {
         }
     }
 
-    void adapt(Zxid committed, long nowNanos) {
+    /// Returns whether the timed proposal is committed, which ends a round.
+    boolean adapt(Zxid committed, long nowNanos) {
         if (probe == null || probe.isAfter(committed)) {
-            return;
+            return false;
         }
         probe = null;
         double nanos = (double) Math.max(1, nowNanos - probeNanos);
@@ -91,5 +96,6 @@ final class ProposalWindow {
         double from = factor < 1 && !isProbeLight ? Math.min(limit, (double) probeCost) : limit;
         double plausible = Math.max(2.0 * probeCost, targetNanos * ASSUMED_COST_PER_NANO);
         limit = Math.clamp(Math.min(from * factor, plausible), (double) minCost, maxCost);
+        return true;
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.replica.leader;
 import io.quorate.model.Identity;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
+import io.quorate.model.Zxid;
 import io.quorate.operation.RequestSize;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.PeerMessage;
@@ -20,14 +21,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Shares the leader's writes equally among the clients of all servers. While the {@link ProposalWindow} is full,
 /// writes wait here, each session's in order. A waiting write is like one that is still on its link: if the leader is
 /// lost, it is sent to the next one.
 ///
+/// In each round of commits, every client may write as much as the smallest window holds. So many modest clients keep
+/// their large batches, and only those that ask for more wait.
+///
 /// A write that cannot wait takes along all writes whose turn comes first, so that it starves no other client.
 final class WriteScheduler {
-    /// The size of a turn, whose replies are sent together. A client that is less than this ahead never waits.
+    /// The size of a turn, whose replies are sent together.
     private static final long TURN_COST = 16L * ProposalWindow.OPERATION_COST;
 
     /// A client that has been the only writer for this long never waits.
@@ -57,7 +62,11 @@ final class WriteScheduler {
     private final Timer overdue = new Timer(Timeout.WAITING_WRITE);
 
     private Identity lastClient = Identity.ANYONE;
+    private FairQueue.@Nullable Share<Session> lastShare;
     private long bytes;
+
+    /// The virtual time at which this round began.
+    private long roundStart;
 
     WriteScheduler(ServerContext context, ProposalWindow window, Consumer<Write> proposer) {
         this.context = context;
@@ -74,6 +83,7 @@ final class WriteScheduler {
         if (!client.equals(lastClient)) {
             shared.start(clock.nowNanos(), lastClient.equals(Identity.ANYONE) && shared.isStopped() ? 0 : SHARED_NANOS);
             lastClient = client;
+            lastShare = null;
         }
         if (sessions.isEmpty() && (window.hasRoom() || !shared.isRunning(clock.nowNanos()))) {
             return false;
@@ -83,10 +93,10 @@ final class WriteScheduler {
         long operations =
                 request instanceof Request.Multi multi ? multi.operations().size() : 1;
         long cost = operations * ProposalWindow.OPERATION_COST + size;
-        Session session = sessions.get(forward.session());
+        Session session = sessions.isEmpty() ? null : sessions.get(forward.session());
         if (session == null) {
-            FairQueue.Share<Session> share = shareOf(client);
-            if (!share.isWaiting() && turns.lead(share) + cost <= turnCost) {
+            FairQueue.Share<Session> share = lastShare != null ? lastShare : shareOf(client);
+            if (!share.isWaiting() && turns.lead(share) + cost <= window.minCost()) {
                 turns.charge(share, cost);
                 return false;
             }
@@ -112,7 +122,8 @@ final class WriteScheduler {
         if (shares.size() > 2 * sessions.size() + MAX_IDLE_SHARES) {
             shares.values().removeIf(share -> !share.isWaiting());
         }
-        return shares.computeIfAbsent(client, ignored -> new FairQueue.Share<>());
+        lastShare = shares.computeIfAbsent(client, ignored -> new FairQueue.Share<>());
+        return lastShare;
     }
 
     private Session open(SessionId id, FairQueue.Share<Session> share) {
@@ -125,7 +136,14 @@ final class WriteScheduler {
     }
 
     /// Proposes the writes for which there is room, and those that have waited too long.
-    void release() {
+    void release(Zxid committed) {
+        if (window.adapt(committed, clock.nowNanos())) {
+            long roundEnd = roundStart + window.minCost();
+            while (!sessions.isEmpty() && turns.isNextBefore(roundEnd)) {
+                proposeTurn();
+            }
+            roundStart = turns.advanceTo(roundEnd);
+        }
         while (!sessions.isEmpty() && window.hasRoom()) {
             proposeTurn();
         }
@@ -143,7 +161,9 @@ final class WriteScheduler {
         }
         if (window.hasRoom() && !shares.isEmpty()) {
             shares.clear();
+            lastShare = null;
         }
+        window.startProbe(context.history().lastLogged(), now);
     }
 
     /// Proposes the session's writes now, before something that must follow them.

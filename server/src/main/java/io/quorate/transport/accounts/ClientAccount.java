@@ -6,9 +6,12 @@ import io.quorate.metrics.PathSample;
 import io.quorate.metrics.SingleWriterCounter;
 import io.quorate.model.ControlCharacters;
 import io.quorate.protocol.client.Request;
+import io.quorate.replica.Event;
 import io.quorate.replica.fairness.FairQueue;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -69,7 +72,12 @@ public final class ClientAccount {
         connects.incrementAndGet();
     }
 
-    public void onRequests(int count, int writeCount, long bytes) {
+    public void onRequests(Collection<Event.FromClient> turn, int writeCount, long bytes) {
+        int count = turn.size();
+        PathSample sample = paths;
+        if (sample != null && sample.wants(count)) {
+            samplePath(turn, sample);
+        }
         requests.addAndGet(count);
         bytesIn.addAndGet(bytes);
         inFlight.addAndGet(count);
@@ -78,9 +86,9 @@ public final class ClientAccount {
         }
     }
 
-    public void samplePath(Request request) {
-        PathSample sample = paths;
-        if (sample != null) {
+    private static void samplePath(Collection<Event.FromClient> turn, PathSample sample) {
+        if (turn.toArray()[ThreadLocalRandom.current().nextInt(turn.size())] instanceof Event.ClientRequest chosen) {
+            Request request = chosen.request();
             String path = request instanceof Request.Multi multi
                             && !multi.operations().isEmpty()
                     ? multi.operations().getLast().path()

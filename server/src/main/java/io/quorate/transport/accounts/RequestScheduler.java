@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 /// The clients' events that wait for the replica. Clients get equal shares of its time, whatever their requests cost
 /// and however many connections they have. The events of one connection stay in order. Not thread-safe.
 public final class RequestScheduler {
-    /// The events per turn of a connection. The replies of a turn are sent together; with one event per turn,
+    /// The most events per turn of a connection. The replies of a turn are sent together; with one event per turn,
     /// four pipelined requests would cost four socket writes.
-    public static final int TURN_EVENTS = 16;
+    public static final int TURN_EVENTS = 64;
 
     /// The expected duration of a batch. New requests wait until it ends.
     private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(1);

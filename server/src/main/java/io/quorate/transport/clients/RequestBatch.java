@@ -83,7 +83,7 @@ final class RequestBatch {
             events = null;
             inFlight.addAndGet(uncounted);
             uncounted = 0;
-            sender.account().onRequests(turn.size(), writes, bytes);
+            sender.account().onRequests(turn, writes, bytes);
             inbox.postTurn(turn, sender, atNanos);
         }
     }

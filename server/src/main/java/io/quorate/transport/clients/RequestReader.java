@@ -48,7 +48,6 @@ record RequestReader(ClientListener listener) {
         boolean late = connection.limits().begin(length, operation);
         connection.onRequest(request.request(), operation, request.xid(), length);
         Sender sender = connection.account().sender();
-        sender.account().samplePath(request.request());
         Request effective = late ? new Request.Throttled(operation) : request.request();
         connection
                 .delivery()

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.metrics.ClientLoad;
 import io.quorate.metrics.MergedPathStats.PathRate;
 import io.quorate.protocol.client.Request;
+import io.quorate.replica.ConnectionId;
+import io.quorate.replica.Event;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -31,9 +34,9 @@ final class ClientAccountsTest {
     void requestsForManyZnodesCountForTheirSubtree() {
         ClientAccount account = accounts.acquire("a");
         for (int i = 0; i < 200; i++) {
-            account.samplePath(new Request.Delete(i % 4 == 0 ? "/app/lock" : "/app/jobs/" + i + "/state", -1));
+            Request request = new Request.Delete(i % 4 == 0 ? "/app/lock" : "/app/jobs/" + i + "/state", -1);
+            account.onRequests(List.of(new Event.ClientRequest(new ConnectionId(1), i, request)), 1, 40);
         }
-        account.onRequests(200, 200, 8000);
 
         assertThat(accounts.sample(2, Map.of()).getFirst().subtrees())
                 .containsExactly(new PathRate("/app/jobs", 75), new PathRate("/app/lock", 25));

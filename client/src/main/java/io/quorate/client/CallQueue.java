@@ -67,11 +67,11 @@ final class CallQueue {
         lock.lock();
         try {
             waiting.removeIf(call -> call.request() instanceof Request.Auth);
-            for (Request.SetWatches batch : watches.reversed()) {
-                waiting.addFirst(Call.of(batch, null));
+            for (int i = watches.size() - 1; i >= 0; i--) {
+                waiting.addFirst(Call.of(watches.get(i), null));
             }
-            for (Call credential : credentials.reversed()) {
-                waiting.addFirst(credential);
+            for (int i = credentials.size() - 1; i >= 0; i--) {
+                waiting.addFirst(credentials.get(i));
             }
             connected = end == null;
         } finally {

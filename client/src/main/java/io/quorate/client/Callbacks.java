@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Runs the callbacks of an application. Each running one has a thread, so one that blocks delays no other.
 final class Callbacks {
-    private final ExecutorService threads = Executors.newCachedThreadPool(
-            Thread.ofPlatform().daemon().name("coordinator-callback").factory());
+    private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.factory("coordinator-callback"));
 
     /// The callbacks for lost leases that have not returned, each with its thread once it runs.
     private final Set<LossCallback> losses = ConcurrentHashMap.newKeySet();
@@ -46,7 +45,7 @@ final class Callbacks {
             threads.execute(callback);
         } catch (RejectedExecutionException ignored) {
             // The callback was added after the coordinator was closed.
-            Thread.ofPlatform().daemon().name("coordinator-callback").start(callback);
+            Daemons.start("coordinator-callback", callback);
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// A session with an ensemble. Calls return immediately, and replies come in the order of the calls. Futures fail
@@ -210,7 +211,7 @@ public final class Client implements AutoCloseable {
                 .thenApply(found -> found.names().stream()
                         .filter(chroot::holds)
                         .map(chroot::inward)
-                        .toList());
+                        .collect(Collectors.toUnmodifiableList()));
     }
 
     /// How many znodes there are below `path`.

@@ -20,7 +20,7 @@ final class EventDispatcher implements Session.Listener {
     EventDispatcher(Chroot chroot, Consumer<WatchEvent> listener) {
         this.chroot = chroot;
         this.listener = listener;
-        Thread.ofPlatform().daemon().name("client-events").start(this::run);
+        Daemons.start("client-events", this::run);
     }
 
     @Override

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.client.JsonReader.MalformedException;
 import io.quorate.model.HostPort;
-import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /// The data of an instance's znode: the JSON of Curator's `JsonInstanceSerializer`.
@@ -94,7 +93,7 @@ final class InstanceJson {
             if (c == '"' || c == '\\') {
                 json.append('\\').append(c);
             } else if (c < ' ' || Character.isSurrogate(c)) {
-                json.append("\\u").append(HexFormat.of().toHexDigits(c));
+                json.append("\\u").append(String.format("%04x", (int) c));
             } else {
                 json.append(c);
             }

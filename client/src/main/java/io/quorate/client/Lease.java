@@ -41,7 +41,7 @@ public final class Lease implements AutoCloseable {
 
     /// Whether the lease holds now. This asks the clock and no server, so it is right at once after a pause.
     public boolean isValid() {
-        return remaining().isPositive();
+        return remaining().compareTo(Duration.ZERO) > 0;
     }
 
     /// How long the lease lasts if it is not renewed; zero once it has ended.

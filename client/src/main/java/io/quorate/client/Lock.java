@@ -69,7 +69,7 @@ public final class Lock {
     ///     connection, its cause is a {@link RequestException}.
     public Lease acquire(Duration timeout) throws InterruptedException, TimeoutException {
         try {
-            return timeout.isPositive()
+            return timeout.compareTo(Duration.ZERO) > 0
                     ? acquire(TimeUnit.NANOSECONDS.convert(timeout))
                     : tryAcquire().orElseThrow(TimeoutException::new);
         } catch (TimeoutException ignored) {

@@ -6,6 +6,7 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Several operations that are applied together or not at all.
@@ -16,7 +17,7 @@ record MultiCall(Chroot chroot, List<Request> operations) {
 
     Request request() {
         return new Request.Multi(
-                OpCode.MULTI, operations.stream().map(this::outward).toList());
+                OpCode.MULTI, operations.stream().map(this::outward).collect(Collectors.toUnmodifiableList()));
     }
 
     /// @throws RequestException with the error of the operation that failed

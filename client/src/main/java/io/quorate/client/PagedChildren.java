@@ -26,7 +26,9 @@ final class PagedChildren {
     }
 
     CompletableFuture<Response.NamesAndStat> ask() {
-        return behind(null).thenCompose(this::goOn).exceptionallyCompose(this::instead);
+        CompletableFuture<Response.NamesAndStat> paged = behind(null).thenCompose(this::goOn);
+        return paged.handle((all, failure) -> failure == null ? paged : instead(failure))
+                .thenCompose(result -> result);
     }
 
     CompletableFuture<Response.NamesAndStat> behind(@Nullable String name) {
@@ -37,7 +39,7 @@ final class PagedChildren {
         names.addAll(part.names());
         return part.names().isEmpty()
                 ? CompletableFuture.completedFuture(new Response.NamesAndStat(List.copyOf(names), part.stat()))
-                : behind(part.names().getLast()).thenCompose(this::goOn);
+                : behind(part.names().get(part.names().size() - 1)).thenCompose(this::goOn);
     }
 
     private CompletableFuture<Response.NamesAndStat> instead(Throwable failure) {

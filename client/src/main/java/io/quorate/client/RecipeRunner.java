@@ -20,6 +20,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the recipes of one coordinator on a real clock and real sessions. One lock orders the callers, the thread
@@ -29,8 +30,8 @@ final class RecipeRunner implements Environment, Session.Listener {
     private static final long PAUSE_AFTER_FAILURE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("coordinator-timer").factory());
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(Daemons.factory("coordinator-timer"));
     private final ClientSettings settings;
     private final List<Request.Auth> credentials;
     private final Recipes recipes;
@@ -133,7 +134,7 @@ final class RecipeRunner implements Environment, Session.Listener {
         opened.start();
         // Without the request timeout, as the first connection may take longer.
         List<Call> logins =
-                credentials.stream().map(auth -> Call.of(auth, null)).toList();
+                credentials.stream().map(auth -> Call.of(auth, null)).collect(Collectors.toUnmodifiableList());
         logins.forEach(opened.calls::add);
         authenticated =
                 CompletableFuture.allOf(logins.stream().map(Call::answer).toArray(CompletableFuture<?>[]::new));

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import javax.naming.CompositeName;
 import javax.naming.Context;
 import javax.naming.Name;
@@ -109,7 +110,7 @@ record ServiceName(String name) {
                     .filter(words -> words[0].equals("search") || words[0].equals("domain"))
                     .flatMap(words -> List.of(words).stream().skip(1))
                     .filter(domain -> DNS_NAME.matcher(domain).matches())
-                    .toList();
+                    .collect(Collectors.toUnmodifiableList());
         } catch (IOException ignored) {
             // Not every system has the file.
             return List.of();

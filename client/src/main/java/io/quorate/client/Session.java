@@ -88,7 +88,7 @@ final class Session {
     /// Uses a platform thread: with virtual threads that wait for the network, the exit of a JVM takes a third of
     /// a second longer, which is more than a short command takes.
     void start() {
-        Thread.ofPlatform().daemon().name("client-session").start(this::run);
+        Daemons.start("client-session", this::run);
     }
 
     SessionId id() {
@@ -140,7 +140,7 @@ final class Session {
         FramedConnection open = connection;
         if (open != null) {
             // Closing a TLS connection waits for a blocked write.
-            Thread.ofPlatform().daemon().name("client-reconnect").start(open::close);
+            Daemons.start("client-reconnect", open::close);
         }
     }
 
@@ -284,14 +284,9 @@ final class Session {
 
     private void runConnection(FramedConnection opened, ServerAddress with) {
         long begun = System.nanoTime();
-        Thread writer = Thread.ofPlatform()
-                .daemon()
-                .name("client-writer")
-                .start(new RequestWriter(opened, calls, timeoutMillis));
-        Thread search = Thread.ofPlatform()
-                .daemon()
-                .name("client-search")
-                .unstarted(new ReadWriteServerSearch(with, servers, settings, dialer, opened));
+        Thread writer = Daemons.start("client-writer", new RequestWriter(opened, calls, timeoutMillis));
+        Thread search =
+                Daemons.unstarted("client-search", new ReadWriteServerSearch(with, servers, settings, dialer, opened));
         if (state == ConnectionState.CONNECTEDREADONLY) {
             search.start();
         }
@@ -320,7 +315,8 @@ final class Session {
         boolean ended = false;
         while (!ended) {
             try {
-                ended = writer.join(MAX_WRITE);
+                writer.join(MAX_WRITE.toMillis());
+                ended = !writer.isAlive();
             } catch (InterruptedException ignored) {
                 // This thread is never interrupted on purpose, and the writer is about to end.
             }

@@ -102,7 +102,7 @@ public final class Contender extends Recipe<Boolean> {
     }
 
     String znode() {
-        return child(own.getFirst());
+        return child(own.get(0));
     }
 
     private String child(String name) {
@@ -181,7 +181,7 @@ public final class Contender extends Recipe<Boolean> {
             return;
         }
         uncertain = false;
-        long number = QueueNames.number(own.getFirst());
+        long number = QueueNames.number(own.get(0));
         if (number < 0 || number >= Integer.MAX_VALUE) {
             // From here on, servers give out equal or negative numbers.
             fail(new RecipeFailure(

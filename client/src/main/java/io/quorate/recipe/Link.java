@@ -5,7 +5,6 @@ import io.quorate.model.SessionId;
 import io.quorate.protocol.client.Request;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +42,7 @@ final class Link {
         this.clock = new SessionClock(environment.nanoTime());
         this.chroot = chroot;
         this.acl = List.copyOf(acl);
-        this.idPrefix = "_c_" + HexFormat.of().toHexDigits(randomId);
+        this.idPrefix = "_c_" + String.format("%016x", randomId);
     }
 
     long now() {
@@ -53,7 +52,7 @@ final class Link {
     /// The beginning of a name, by which a znode is found after a lost reply. It has no hyphens, as Go clients
     /// split names at them.
     String newId() {
-        return idPrefix + HexFormat.of().toHexDigits(++ids);
+        return idPrefix + String.format("%016x", ++ids);
     }
 
     /// Whether the server has not answered for a sixth of the session timeout.

@@ -44,7 +44,7 @@ public final class AclCodec {
     /// is returned as null, except that `auth` needs no id, and some clients send none.
     public static @Nullable List<@Nullable Acl> readRequested(JuteReader in) {
         if (in.skipIfNext(OPEN)) {
-            return Collections.<@Nullable Acl>singletonList(Acl.OPEN.getFirst());
+            return Collections.<@Nullable Acl>singletonList(Acl.OPEN.get(0));
         }
         int count = in.readCount(MIN_ACL_BYTES);
         if (count < 0) {
@@ -70,7 +70,7 @@ public final class AclCodec {
     public static void write(@Nullable List<? extends @Nullable Acl> acl, JuteWriter out) {
         if (acl == null) {
             out.writeInt(-1);
-        } else if (acl.size() == 1 && Acl.OPEN.getFirst().equals(acl.getFirst())) {
+        } else if (acl.size() == 1 && Acl.OPEN.get(0).equals(acl.get(0))) {
             out.writeBytes(OPEN);
         } else {
             writeEntries(acl, out);

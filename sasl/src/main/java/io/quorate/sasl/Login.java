@@ -1,6 +1,7 @@
 package io.quorate.sasl;
 
 import java.io.IOException;
+import java.security.PrivilegedAction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,6 +28,7 @@ public final class Login implements AutoCloseable {
     private static final double RENEWAL_FRACTION = 0.8;
     private static final double JITTER = 0.05;
     private static final long KINIT_TIMEOUT_SECONDS = 30;
+    private static final int CALL_AS_SINCE = 18;
 
     private final JaasSection section;
     private final Map<String, String> options;
@@ -111,7 +113,9 @@ public final class Login implements AutoCloseable {
                     .ifPresent(password -> options.put("password", password));
         } else {
             subject = requireKerberos(first);
-            renewalThread = Thread.ofVirtual().name("kerberos-renewal").start(this::renew);
+            renewalThread = new Thread(this::renew, "kerberos-renewal");
+            renewalThread.setDaemon(true);
+            renewalThread.start();
         }
     }
 
@@ -164,13 +168,24 @@ public final class Login implements AutoCloseable {
     /// Runs `action` as the subject of this login.
     <T extends @Nullable Object> T runAs(Action<T> action) throws SaslException {
         try {
-            return Subject.callAs(subject, action::run);
+            return Runtime.version().feature() >= CALL_AS_SINCE ? Subject.callAs(subject, action::run) : doAs(action);
         } catch (CompletionException e) {
             // Java's mechanisms throw unchecked exceptions for some malformed tokens.
             throw e.getCause() instanceof SaslException failure
                     ? failure
                     : new SaslException("malformed SASL token", e.getCause());
         }
+    }
+
+    @SuppressWarnings("removal") // only on a Java without Subject.callAs
+    private <T extends @Nullable Object> T doAs(Action<T> action) {
+        return Subject.doAs(subject, (PrivilegedAction<T>) () -> {
+            try {
+                return action.run();
+            } catch (SaslException | RuntimeException e) {
+                throw new CompletionException(e);
+            }
+        });
     }
 
     private Subject requireKerberos(Subject found) throws LoginFailure {
@@ -188,7 +203,7 @@ public final class Login implements AutoCloseable {
     private void renew() {
         try {
             for (KerberosTicket ticket = ticket(); ticket != null; ticket = ticket()) {
-                Thread.sleep(untilRenewal(ticket, Instant.now()));
+                Thread.sleep(untilRenewal(ticket, Instant.now()).toMillis());
                 renewOnce();
             }
         } catch (InterruptedException ignored) {

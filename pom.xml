@@ -21,6 +21,7 @@
   <modules>
     <module>tests/harness</module>
     <module>tests/oracle</module>
+    <module>dist/backport</module>
     <module>core</module>
     <module>sasl</module>
     <module>client</module>
@@ -44,6 +45,8 @@
     <!-- The JDK that builds and tests, and the release of main code; shipped modules set an older one. -->
     <java.build>25</java.build>
     <java.release>25</java.release>
+    <!-- Of the toolchain. If Maven itself runs on a JDK 25, there is none, and the profile `format` sets this. -->
+    <java.launcher>java</java.launcher>
     <!-- Error Prone needs the -J options below. The scripts give them to Maven, and compile in its JVM. -->
     <maven.compiler.fork>true</maven.compiler.fork>
     <!-- The name of a jar on the module path. -->
@@ -108,6 +111,7 @@
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
     <source-plugin.version>3.4.0</source-plugin.version>
     <antrun-plugin.version>3.1.0</antrun-plugin.version>
+    <exec-plugin.version>3.6.4</exec-plugin.version>
     <cyclonedx-plugin.version>2.9.1</cyclonedx-plugin.version>
   </properties>
 
@@ -569,6 +573,80 @@
         </plugins>
       </build>
     </profile>
+    <!-- A multi-release jar in which the listed packages also run on Java 11 (docs/decisions/java-options.md). -->
+    <profile>
+      <id>java11</id>
+      <activation>
+        <file>
+          <exists>${basedir}/java11-packages.txt</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>quorate-backport</artifactId>
+          <version>${project.version}</version>
+          <scope>provided</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>${exec-plugin.version}</version>
+            <executions>
+              <execution>
+                <id>backport</id>
+                <phase>compile</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.launcher}</executable>
+                  <classpathScope>compile</classpathScope>
+                  <arguments>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>-classpath</argument>
+                    <classpath/>
+                    <argument>io.quorate.backport.Backport</argument>
+                    <argument>${project.basedir}/java11-packages.txt</argument>
+                    <argument>${project.build.outputDirectory}</argument>
+                    <argument>${project.build.directory}/shipped</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-jar</id>
+                <phase>none</phase>
+              </execution>
+              <!-- Early, so that other modules always compile against the jar: a folder has only one release. -->
+              <execution>
+                <id>multi-release</id>
+                <phase>compile</phase>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <classesDirectory>${project.build.directory}/shipped</classesDirectory>
+                  <archive>
+                    <manifestEntries>
+                      <Multi-Release>true</Multi-Release>
+                    </manifestEntries>
+                  </archive>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Jars with the Javadoc and the sources of the API. -->
     <profile>
       <id>api</id>
@@ -662,6 +740,9 @@
       <activation>
         <jdk>[25,)</jdk>
       </activation>
+      <properties>
+        <java.launcher>${java.home}/bin/java</java.launcher>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -38,10 +38,10 @@ install_prometheus() (
   as_root install -D -t /usr/local/bin usr/bin/prometheus usr/bin/promtool
 )
 
-# Tests run servers on the oldest supported Java, and the test kit on an older one. They are skipped without.
-missing_javas() {
+# Tests run servers on the oldest supported Java, the client and the test kit on older ones. They are skipped without.
+missing_javas() { # missing_javas [long]
   local release
-  for release in 17 "$QUORATE_JAVA_RELEASE"; do
+  for release in ${1:+11} 17 "$QUORATE_JAVA_RELEASE"; do
     grep -qs "^JAVA_VERSION=\"$release" /usr/lib/jvm/*/release || echo "$release"
   done
 }
@@ -77,7 +77,7 @@ need_tools() {
     apt_install ${packages/prometheus/} || die "apt-get could not install them."
     [[ $packages != *prometheus* ]] || install_prometheus || die "Prometheus could not be installed."
   fi
-  for release in $(missing_javas); do
+  for release in $(missing_javas "${1:-}"); do
     install_java "$release" jre || say "Java $release could not be installed: the tests on it are skipped."
   done
 }

@@ -101,6 +101,7 @@
           <systemPropertyVariables>
             <examples.repository>${examples.repository}</examples.repository>
             <examples.userRepository>${settings.localRepository}</examples.userRepository>
+            <examples.version>${project.version}</examples.version>
             <examples.maven>${maven.home}/bin/mvn</examples.maven>
           </systemPropertyVariables>
         </configuration>

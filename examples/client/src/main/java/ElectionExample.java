@@ -7,7 +7,7 @@ import io.quorate.client.Lease;
 import io.quorate.client.LeaseLostException;
 import java.time.Duration;
 
-/// An election with Quorate's client. Needs `./quorate install` in a checkout, and a JDK 21 or newer in JAVA_HOME.
+/// An election with Quorate's client. Needs `./quorate install` in a checkout, and a JDK 11 or newer in JAVA_HOME.
 /// Run it in two terminals: only the leader writes reports. Pause the leader for 15 seconds (Ctrl-Z, then `fg`): the
 /// other takes over, and the first campaigns again.
 ///

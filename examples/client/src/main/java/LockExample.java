@@ -7,7 +7,7 @@ import io.quorate.client.LeaseLostException;
 import java.io.IOException;
 import java.time.Duration;
 
-/// A lock with Quorate's client. Needs `./quorate install` in a checkout, and a JDK 21 or newer in JAVA_HOME.
+/// A lock with Quorate's client. Needs `./quorate install` in a checkout, and a JDK 11 or newer in JAVA_HOME.
 /// Run it in two terminals: one counts, the other waits. Pause the first for 15 seconds (Ctrl-Z, then `fg`): the
 /// second takes over, and no number is counted twice.
 ///

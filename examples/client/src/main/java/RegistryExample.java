@@ -4,8 +4,9 @@ import io.quorate.client.ServiceInstance;
 import io.quorate.client.View;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
 
-/// A registry with Quorate's client. Needs `./quorate install` in a checkout, and a JDK 21 or newer in JAVA_HOME.
+/// A registry with Quorate's client. Needs `./quorate install` in a checkout, and a JDK 11 or newer in JAVA_HOME.
 /// Run it in two terminals: each registers and lists both. Pause one for 15 seconds (Ctrl-Z, then `fg`): it
 /// disappears from the other's list, and comes back.
 ///
@@ -24,7 +25,7 @@ public class RegistryExample {
             registry.register("orders", ServiceInstance.of("127.0.0.1:" + port, "127.0.0.1", port));
             View<List<ServiceInstance>> orders = registry.watch("orders");
             orders.onChange(instances -> {
-                List<String> ids = instances.stream().map(ServiceInstance::id).toList();
+                List<String> ids = instances.stream().map(ServiceInstance::id).collect(Collectors.toList());
                 System.out.println("orders: " + ids + (orders.isStale() ? " (stale)" : ""));
             });
             Thread.sleep(Long.MAX_VALUE);

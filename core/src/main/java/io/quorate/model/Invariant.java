@@ -17,20 +17,20 @@ public final class Invariant {
     /// @param message describes the invariant, with `%s` for each of `values`
     public static void check(boolean condition, String message, Object... values) {
         if (!condition) {
-            throw new ViolationException(message.formatted(values));
+            throw new ViolationException(String.format(message, values));
         }
     }
 
     /// Returns `value`, and throws {@link ViolationException} if it is null.
     public static <T> T requireNonNull(@Nullable T value, String message, Object... values) {
         if (value == null) {
-            throw new ViolationException(message.formatted(values));
+            throw new ViolationException(String.format(message, values));
         }
         return value;
     }
 
     /// Creates the exception to throw in an unreachable branch.
     public static ViolationException violation(String message, Object... values) {
-        return new ViolationException(message.formatted(values));
+        return new ViolationException(String.format(message, values));
     }
 }

@@ -18,6 +18,6 @@ public record Sentence(String text, List<Object> values) {
     /// Returns the English message.
     @Override
     public String toString() {
-        return text.formatted(values.toArray());
+        return String.format(text, values.toArray());
     }
 }

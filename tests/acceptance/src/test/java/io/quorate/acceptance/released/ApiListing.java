@@ -61,7 +61,7 @@ final class ApiListing {
             if (Files.isDirectory(place)) {
                 listing.read(place);
             } else {
-                try (FileSystem jar = FileSystems.newFileSystem(place)) {
+                try (FileSystem jar = FileSystems.newFileSystem(place, Map.of("releaseVersion", "runtime"))) {
                     listing.read(jar.getPath("/"));
                 }
             }

@@ -21,7 +21,11 @@ public final class Sample implements Supplier<List<String>> {
         }
     }
 
-    record Empty() implements Shape {}
+    record Empty() implements Shape {
+        private String name(long number) {
+            return "empty " + number;
+        }
+    }
 
     record Box<T>(T content) implements Shape {}
 
@@ -40,6 +44,10 @@ public final class Sample implements Supplier<List<String>> {
             lines.add(text.apply(merged) + shape.hashCode() + shape.describe() + shape.equals(null));
             lines.add(shape.getClass().getGenericSuperclass().getClass() + " " + shapes().indexOf(shape));
         }
+        Function<Long, String> hidden = new Empty()::name;
+        Supplier<String> inherited = new Empty()::describe;
+        Function<Shape, String> unbound = Shape::describe;
+        lines.add(hidden.apply(1L) + inherited.get() + unbound.apply(new Empty()));
         return lines;
     }
 

@@ -13,7 +13,9 @@ import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.MethodTransform;
+import java.lang.classfile.Opcode;
 import java.lang.classfile.Superclass;
+import java.lang.classfile.TypeKind;
 import java.lang.classfile.attribute.PermittedSubclassesAttribute;
 import java.lang.classfile.attribute.RecordAttribute;
 import java.lang.classfile.attribute.SignatureAttribute;
@@ -22,16 +24,22 @@ import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.NewObjectInstruction;
 import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDesc;
+import java.lang.constant.DirectMethodHandleDesc;
+import java.lang.constant.DynamicCallSiteDesc;
+import java.lang.constant.MethodHandleDesc;
+import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// Rewrites one class of Java 21 for an older Java. It leaves what it does not know to [Java11Library#check].
 final class Downgrade implements ClassTransform {
     private final ClassModel original;
     private final int version;
     private final boolean beforeRecords;
-    private final List<InvokeDynamicInstruction> replaced = new ArrayList<>();
+    private final List<Consumer<ClassBuilder>> additions = new ArrayList<>();
 
     Downgrade(ClassModel original, int version) {
         this.original = original;
@@ -65,27 +73,69 @@ final class Downgrade implements ClassTransform {
                         call.typeSymbol(),
                         call.isInterface());
             case InvokeDynamicInstruction site
-            when CallSites.canWrite(site) -> {
-                boolean inInterface = original.flags().has(AccessFlag.INTERFACE);
-                code.invokestatic(
-                        original.thisClass().asSymbol(), methodName(replaced.size()), site.typeSymbol(), inInterface);
-                replaced.add(site);
-            }
+            when CallSites.canWrite(site) ->
+                invoke(addMethod(site.typeSymbol(), body -> CallSites.write(site, body)), code);
+            case InvokeDynamicInstruction site when refersToNestmate(site) -> code.invokedynamic(bridged(site));
             default -> code.with(element);
         }
     }
 
-    @Override
-    public void atEnd(ClassBuilder type) {
-        int flags = ClassFile.ACC_PRIVATE | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC;
-        for (int i = 0; i < replaced.size(); i++) {
-            InvokeDynamicInstruction site = replaced.get(i);
-            type.withMethodBody(methodName(i), site.typeSymbol(), flags, code -> CallSites.write(site, code));
-        }
+    private boolean refersToNestmate(InvokeDynamicInstruction site) {
+        ClassDesc self = original.thisClass().asSymbol();
+        return site.bootstrapMethod().owner().equals(ClassDesc.of("java.lang.invoke.LambdaMetafactory"))
+                && site.bootstrapArgs().get(1) instanceof DirectMethodHandleDesc target
+                && !target.owner().equals(self)
+                && outermost(target.owner()).equals(outermost(self));
     }
 
-    private static String methodName(int index) {
-        return "backport$" + index;
+    private static String outermost(ClassDesc type) {
+        return type.descriptorString().replaceFirst("[$;].*", "");
+    }
+
+    /// Before Java 15, a method reference reaches only the private members of its own class.
+    private DynamicCallSiteDesc bridged(InvokeDynamicInstruction site) {
+        ConstantDesc[] arguments = site.bootstrapArgs().toArray(ConstantDesc[]::new);
+        var target = (DirectMethodHandleDesc) arguments[1];
+        MethodTypeDesc captured = site.typeSymbol();
+        MethodTypeDesc bridge = captured.parameterCount() == 0
+                ? target.invocationType()
+                : target.invocationType().changeParameterType(0, captured.parameterType(0));
+        arguments[1] = addMethod(bridge, code -> {
+            if (target.kind() == DirectMethodHandleDesc.Kind.CONSTRUCTOR) {
+                code.new_(target.owner()).dup();
+            }
+            for (int i = 0; i < bridge.parameterCount(); i++) {
+                code.loadLocal(TypeKind.from(bridge.parameterType(i)), code.parameterSlot(i));
+            }
+            invoke(target, code);
+            code.return_(TypeKind.from(bridge.returnType()));
+        });
+        return DynamicCallSiteDesc.of(site.bootstrapMethod(), site.name().stringValue(), captured, arguments);
+    }
+
+    private static void invoke(DirectMethodHandleDesc method, CodeBuilder code) {
+        Opcode opcode = switch (method.kind()) {
+            case STATIC, INTERFACE_STATIC -> Opcode.INVOKESTATIC;
+            case CONSTRUCTOR -> Opcode.INVOKESPECIAL;
+            default -> method.isOwnerInterface() ? Opcode.INVOKEINTERFACE : Opcode.INVOKEVIRTUAL;
+        };
+        MethodTypeDesc type = MethodTypeDesc.ofDescriptor(method.lookupDescriptor());
+        code.invoke(opcode, method.owner(), method.methodName(), type, method.isOwnerInterface());
+    }
+
+    private DirectMethodHandleDesc addMethod(MethodTypeDesc descriptor, Consumer<CodeBuilder> body) {
+        String name = "backport$" + additions.size();
+        int flags = ClassFile.ACC_PRIVATE | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC;
+        additions.add(type -> type.withMethodBody(name, descriptor, flags, body));
+        var kind = original.flags().has(AccessFlag.INTERFACE)
+                ? DirectMethodHandleDesc.Kind.INTERFACE_STATIC
+                : DirectMethodHandleDesc.Kind.STATIC;
+        return MethodHandleDesc.ofMethod(kind, original.thisClass().asSymbol(), name, descriptor);
+    }
+
+    @Override
+    public void atEnd(ClassBuilder type) {
+        additions.forEach(addition -> addition.accept(type));
     }
 
     private ClassDesc substitute(ClassEntry type) {

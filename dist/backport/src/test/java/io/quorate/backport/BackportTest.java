@@ -3,6 +3,8 @@ package io.quorate.backport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.constantpool.MethodHandleEntry;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -38,6 +40,10 @@ final class BackportTest {
                 .isEqualTo(expected);
         assertThat(shipped.resolve("META-INF/versions/21/sample/Sample.class"))
                 .hasSameBinaryContentAs(classes.resolve("sample/Sample.class"));
+        assertThat(ClassFile.of().parse(shipped.resolve("sample/Sample.class")).constantPool())
+                .as("Java 11 rejects method references to private members of nested classes")
+                .noneMatch(entry -> entry instanceof MethodHandleEntry handle
+                        && handle.reference().owner().asInternalName().startsWith("sample/Sample$"));
     }
 
     @Test

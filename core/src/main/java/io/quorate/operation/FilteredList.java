@@ -82,8 +82,9 @@ final class FilteredList {
                 }
             }
         }
-        return request.op() == OpCode.FILTERED_LIST
-                ? new Response.NamesAndStat(names, parent.stat())
-                : new Response.Listing(names, parent.stat(), stats, data);
+        if (request.op() == OpCode.FILTERED_LIST) {
+            return new Response.NamesAndStat(names, parent.stat());
+        }
+        return new Response.Listing(names, parent.stat(), stats, data);
     }
 }

@@ -39,7 +39,9 @@ final class MultiRead {
             }
         }
         List<Response.Result> all = List.copyOf(results);
-        return OperationResult.of(caller.knowsFeatures() ? new Response.MultiRead(all) : new Response.Multi(all));
+        return caller.knowsFeatures()
+                ? OperationResult.of(new Response.MultiRead(all))
+                : OperationResult.of(new Response.Multi(all));
     }
 
     private static boolean isValidMember(Request operation, Caller caller) {

@@ -3,12 +3,9 @@ package io.quorate.client;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the callbacks of an application. Each running one has a thread, so one that blocks delays no other.
@@ -55,19 +52,12 @@ final class Callbacks {
         run(loss);
     }
 
-    /// Waits for the callbacks of lost leases, except for the one that calls this.
-    void close(long waitNanos) {
+    /// @return completes when the callbacks of lost leases have returned, except for the one that calls this
+    CompletableFuture<Void> close() {
         threads.shutdown();
-        CompletableFuture<?> all = CompletableFuture.allOf(losses.stream()
+        return CompletableFuture.allOf(losses.stream()
                 .filter(loss -> !Thread.currentThread().equals(loss.thread))
                 .map(loss -> loss.returned)
                 .toArray(CompletableFuture<?>[]::new));
-        try {
-            all.get(waitNanos, TimeUnit.NANOSECONDS);
-        } catch (InterruptedException ignored) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException ignored) {
-            // A holder gets no more time than after any other loss.
-        }
     }
 }

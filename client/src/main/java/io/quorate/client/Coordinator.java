@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /// Locks, elections and a service registry on ZooKeeper or Quorate. Their znodes are those of Apache Curator, so
@@ -63,6 +64,18 @@ public final class Coordinator implements AutoCloseable {
                 new Lock(calls, below(path), LockKind.READ), new Lock(calls, below(path), LockKind.WRITE));
     }
 
+    /// A lock that up to `permits` leases hold at once. All processes must give the same number. It cannot share a
+    /// path with Curator's or kazoo's semaphore.
+    ///
+    /// @throws IllegalArgumentException unless `permits` is between 1 and 10,000
+    public Lock semaphore(String path, int permits) {
+        // A waiter watches one znode for each permit.
+        if (permits < 1 || permits > 10_000) {
+            throw new IllegalArgumentException("a semaphore has 1 to 10,000 permits, not " + permits);
+        }
+        return new Lock(calls, below(path), LockKind.PERMIT, null, false, permits);
+    }
+
     /// An election, as Curator's `LeaderLatch`.
     public Election election(String path) {
         return new Election(calls, below(path));
@@ -92,16 +105,26 @@ public final class Coordinator implements AutoCloseable {
         return Duration.ofMillis(calls.runner.session().timeoutMillis());
     }
 
-    /// Ends the session, and with it all leases, registrations and views. Leases that are still open are lost: their
-    /// callbacks get up to a sixth of the session timeout before others can have the locks. Without a connection,
-    /// locks and registrations remain until the session expires.
+    /// The current figures of its locks, semaphores and elections. This asks no server.
+    public LeaseMetrics leaseMetrics() {
+        return calls.runner.call(LeaseMetrics::new);
+    }
+
+    /// Ends the session, and with it all leases, registrations and views.
+    ///
+    /// Leases that are still open are lost. Before others can have their locks, this waits until the holders have
+    /// closed them and their callbacks have returned, for at most a sixth of the session timeout. So close your own
+    /// leases first. Without a connection, locks and registrations remain until the session expires.
     @Override
     public void close() {
+        CompletableFuture<Void> left = calls.runner.call(Recipes::close);
+        // An interrupt must not cut the holders' time short.
+        CompletableFuture.allOf(left, calls.callbacks.close())
+                .completeOnTimeout(null, calls.runner.call(Recipes::marginNanos), TimeUnit.NANOSECONDS)
+                .join();
+        calls.runner.stop();
         // An interrupted thread would not wait until the request is sent, and leave its locks to the session timeout.
         boolean interrupted = Thread.interrupted();
-        calls.runner.stop();
-        calls.callbacks.close(calls.runner.call(Recipes::marginNanos));
-        interrupted |= Thread.interrupted();
         calls.runner.session().close();
         if (interrupted) {
             Thread.currentThread().interrupt();

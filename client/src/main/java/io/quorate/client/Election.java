@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,11 @@ public final class Election {
     /// Like the other `campaign`, but withdraws after the timeout.
     public Lease campaign(String id, Duration timeout) throws InterruptedException, TimeoutException {
         return new Lock(calls, path, LockKind.LATCH).as(id).acquire(timeout);
+    }
+
+    /// Like `campaign`, without blocking. Cancel the future to withdraw; see {@link Lock#acquireAsync}.
+    public CompletableFuture<Lease> campaignAsync(String id) {
+        return new Lock(calls, path, LockKind.LATCH).as(id).acquireAsync();
     }
 
     /// Follows the id of the leader, which is empty while there is no candidate. Use it to find the leader; only a

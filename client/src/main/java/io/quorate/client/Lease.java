@@ -87,7 +87,7 @@ public final class Lease implements AutoCloseable {
         calls.awaitRemoval(contender::leave);
     }
 
-    private static Optional<Loss> lossOf(Contender.End end) {
+    static Optional<Loss> lossOf(Contender.End end) {
         return switch (end) {
             case RELEASED -> Optional.empty();
             case TIMED_OUT -> Optional.of(Loss.TIMED_OUT);

@@ -8,11 +8,14 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// A lock across processes. Waiters get it in the order of their arrival, and a release wakes only the next.
+/// A lock across processes. The waiters of one coordinator get it in the order of their arrival. They share one place
+/// on the servers, so coordinators take turns, and a release wakes only the next.
 ///
 /// The lock belongs to a {@link Lease}, not to a thread, and is not reentrant: a second `acquire` waits for the
 /// first lease to end, also in the same thread. An interrupt or a timeout leaves nothing in the queue.
@@ -25,17 +28,19 @@ public final class Lock {
     private final @Nullable String owner;
 
     private final boolean visibleToKazoo;
+    private final int permits;
 
     Lock(RecipeCalls calls, String path, LockKind kind) {
-        this(calls, path, kind, null, false);
+        this(calls, path, kind, null, false, 1);
     }
 
-    private Lock(RecipeCalls calls, String path, LockKind kind, @Nullable String owner, boolean visibleToKazoo) {
+    Lock(RecipeCalls calls, String path, LockKind kind, @Nullable String owner, boolean visibleToKazoo, int permits) {
         this.calls = calls;
         this.path = path;
         this.kind = kind;
         this.owner = owner;
         this.visibleToKazoo = visibleToKazoo;
+        this.permits = permits;
     }
 
     /// The same lock, with this text as its {@link #holder} instead of `pid@host`.
@@ -45,13 +50,23 @@ public final class Lock {
         if (holder.length() > 10_000) {
             throw new IllegalArgumentException("a holder's name has at most 10,000 characters, not " + holder.length());
         }
-        return new Lock(calls, path, kind, holder, visibleToKazoo);
+        return new Lock(calls, path, kind, holder, visibleToKazoo, permits);
     }
 
     /// The same lock, which also excludes kazoo's `Lock`, `ReadLock`, `WriteLock` and `Election`. That takes a
     /// second znode for each contender, and the lock's own znode is not deleted when it is unused.
+    ///
+    /// @throws UnsupportedOperationException for a semaphore
     public Lock visibleToKazoo() {
-        return new Lock(calls, path, kind, owner, true);
+        if (kind == LockKind.PERMIT) {
+            throw new UnsupportedOperationException("a semaphore cannot share its path with kazoo");
+        }
+        return new Lock(calls, path, kind, owner, true, permits);
+    }
+
+    /// The same lock as a `java.util.concurrent.locks.Lock`, which belongs to a thread and is reentrant.
+    public ThreadLock asJavaLock() {
+        return new ThreadLock(calls, this, calls.inward(path), kind);
     }
 
     /// Waits for the lock without a limit, also through outages and the end of sessions.
@@ -78,21 +93,53 @@ public final class Lock {
     }
 
     private Lease acquire(long nanos) throws InterruptedException, TimeoutException {
+        RecipeCalls.checkInterrupt();
         Contender contender = contend(true);
-        calls.await(contender, nanos);
+        calls.await(contender.result(), contender::cancel, nanos);
         return new Lease(calls, contender);
+    }
+
+    Lease acquireUninterruptibly() {
+        Contender contender = contend(true);
+        try {
+            contender.result().join();
+        } catch (CompletionException e) {
+            throw calls.translated(e.getCause());
+        }
+        return new Lease(calls, contender);
+    }
+
+    /// Waits for the lock without blocking. The future completes on a thread of its own, so its stages may block.
+    ///
+    /// To give up, call `cancel` or `orTimeout` on this future, not on a later stage. If `cancel` returns false,
+    /// the future may have a lease, which you must close.
+    public CompletableFuture<Lease> acquireAsync() {
+        Contender contender = contend(true);
+        CompletableFuture<Lease> future = new CompletableFuture<>();
+        Lease lease = new Lease(calls, contender);
+        var unusedWithdrawal = future.whenComplete((value, failure) -> {
+            if (!lease.equals(value)) {
+                calls.runner.run(contender::cancel);
+            }
+        });
+        var unusedDelivery = contender.result().whenComplete((granted, failure) -> {
+            if (failure != null) {
+                calls.callbacks.run(() -> future.completeExceptionally(calls.translated(failure)));
+            } else if (granted) {
+                calls.callbacks.run(() -> future.complete(lease));
+            }
+        });
+        return future;
     }
 
     /// Takes the lock, unless a conflicting contender holds it or waits for it.
     ///
-    /// @throws RequestException if no server answers within the request timeout
+    /// @throws RequestException with `REQUEST_TIMEOUT` once the servers have not answered the coordinator for two
+    ///     seconds. Later calls during that outage fail after 50 ms.
     public Optional<Lease> tryAcquire() throws InterruptedException {
+        RecipeCalls.checkInterrupt();
         Contender contender = contend(false);
-        if (calls.await(contender, path)) {
-            return Optional.of(new Lease(calls, contender));
-        }
-        calls.awaitRemoval(contender::leave);
-        return Optional.empty();
+        return calls.awaitUnlessOutage(contender, path) ? Optional.of(new Lease(calls, contender)) : Optional.empty();
     }
 
     /// The name of the holder, for messages: it may already be outdated. Empty if the lock is free; of several
@@ -102,9 +149,9 @@ public final class Lock {
         return calls.await(query, path);
     }
 
-    private Contender contend(boolean waits) throws InterruptedException {
-        LockSpec spec = new LockSpec(path, kind, owner == null ? ThisProcess.NAME : owner, visibleToKazoo);
-        return calls.start(recipes -> recipes.contend(spec, waits));
+    private Contender contend(boolean waits) {
+        LockSpec spec = new LockSpec(path, kind, owner == null ? ThisProcess.NAME : owner, visibleToKazoo, permits);
+        return calls.runner.call(recipes -> recipes.contend(spec, waits));
     }
 
     /// A class of its own, so that the host name is looked up only if it is needed.

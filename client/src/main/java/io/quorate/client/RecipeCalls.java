@@ -1,19 +1,29 @@
 package io.quorate.client;
 
+import io.quorate.recipe.Contender;
 import io.quorate.recipe.Recipe;
 import io.quorate.recipe.RecipeFailure;
 import io.quorate.recipe.Recipes;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Lets an application's thread wait for a recipe, and turns its failure into an exception of the API.
 final class RecipeCalls {
+    /// Longer than a reconnect or an election usually takes.
+    private static final long OUTAGE_MILLIS = 2000;
+
+    private static final long OUTAGE_CHECK_MILLIS = 50;
+
     final RecipeRunner runner;
     final Callbacks callbacks = new Callbacks();
+    final Map<ThreadLock.Key, ThreadLock.Hold> holds = new ConcurrentHashMap<>();
 
     private final Chroot chroot;
     private final int requestTimeoutMillis;
@@ -30,32 +40,73 @@ final class RecipeCalls {
         return chroot.outward(path);
     }
 
-    /// Starts nothing in an interrupted thread, whose caller could not know what has happened.
-    <R extends Recipe<?>> R start(Function<Recipes, R> recipe) throws InterruptedException {
+    String inward(String path) {
+        return chroot.inward(path);
+    }
+
+    /// Nothing starts in an interrupted thread, whose caller could not know what has happened.
+    static void checkInterrupt() throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
+    }
+
+    <R extends Recipe<?>> R start(Function<Recipes, R> recipe) throws InterruptedException {
+        checkInterrupt();
         return runner.call(recipe);
     }
 
     /// Waits for at most the request timeout. Without a result, the recipe is cancelled.
     <T> T await(Recipe<T> recipe, String path) throws InterruptedException {
         try {
-            return await(recipe, TimeUnit.MILLISECONDS.toNanos(requestTimeoutMillis));
+            return await(recipe.result(), recipe::cancel, TimeUnit.MILLISECONDS.toNanos(requestTimeoutMillis));
         } catch (TimeoutException ignored) {
             throw runner.session().timedOut(chroot.inward(path));
         }
     }
 
-    <T> T await(Recipe<T> recipe, long nanos) throws InterruptedException, TimeoutException {
+    <T> T await(CompletableFuture<T> result, Runnable cancel, long nanos)
+            throws InterruptedException, TimeoutException {
         try {
-            return recipe.result().get(nanos, TimeUnit.NANOSECONDS);
+            return result.get(nanos, TimeUnit.NANOSECONDS);
         } catch (InterruptedException | TimeoutException e) {
-            runner.run(recipe::cancel);
+            runner.run(cancel);
             throw e;
         } catch (ExecutionException e) {
-            throw translated(e);
+            throw translated(e.getCause());
         }
+    }
+
+    /// Waits as long as the servers answer, for at most the request timeout.
+    boolean awaitUnlessOutage(Contender contender, String path) throws InterruptedException {
+        long beginNanos = System.nanoTime();
+        try {
+            while (true) {
+                // Checked twice: after a pause of this process, the answer may only have to be read.
+                boolean wasOutage = unansweredMillis() >= OUTAGE_MILLIS;
+                try {
+                    return contender.result().get(OUTAGE_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+                } catch (TimeoutException ignored) {
+                    long millis = unansweredMillis();
+                    if (wasOutage && millis >= OUTAGE_MILLIS) {
+                        String detail = runner.session().servers.withUnanswered("no answer for " + millis + " ms");
+                        throw RequestException.of(Failure.REQUEST_TIMEOUT, inward(path), detail);
+                    }
+                    if (System.nanoTime() - beginNanos >= TimeUnit.MILLISECONDS.toNanos(requestTimeoutMillis)) {
+                        throw runner.session().timedOut(inward(path));
+                    }
+                }
+            }
+        } catch (InterruptedException | RequestException e) {
+            runner.run(contender::cancel);
+            throw e;
+        } catch (ExecutionException e) {
+            throw translated(e.getCause());
+        }
+    }
+
+    private long unansweredMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(runner.call(Recipes::unansweredNanos));
     }
 
     /// Waits briefly for the deletion of a znode, so that other clients usually see it when a `close` returns. The
@@ -69,7 +120,7 @@ final class RecipeCalls {
         } catch (TimeoutException ignored) {
             // The servers are slow.
         } catch (ExecutionException e) {
-            throw translated(e);
+            throw translated(e.getCause());
         }
     }
 
@@ -86,9 +137,9 @@ final class RecipeCalls {
         return timedOut;
     }
 
-    private RuntimeException translated(ExecutionException e) {
-        if (!(e.getCause() instanceof RecipeFailure failure)) {
-            return new IllegalStateException("a recipe has failed unexpectedly", e);
+    RuntimeException translated(@Nullable Throwable cause) {
+        if (!(cause instanceof RecipeFailure failure)) {
+            return new IllegalStateException("a recipe has failed unexpectedly", cause);
         }
         String path = chroot.inward(failure.path());
         return switch (failure.code()) {

@@ -107,7 +107,7 @@ final class RecipeRunner implements Environment, Session.Listener {
     void stop() {
         run(() -> {
             closed = true;
-            recipes.close();
+            var unused = recipes.close();
         });
         timer.shutdownNow();
     }

@@ -80,7 +80,7 @@ public final class GuardedRequest extends Recipe<Optional<byte[]>> {
 
     private void write(Request write) {
         attempts++;
-        send(Requests.multi(Requests.check(holder.znode()), write), reply -> {
+        send(Requests.multi(Requests.check(holder.place().znode()), write), reply -> {
             if (reply.isOk()) {
                 succeed(Optional.empty());
             } else if (!reply.isTemporary()) {
@@ -96,7 +96,7 @@ public final class GuardedRequest extends Recipe<Optional<byte[]>> {
 
     private void onRejected(Reply reply) {
         if (reply.failedOperation() == 0 && reply.is(ErrorCode.NO_NODE)) {
-            holder.lose(Contender.End.ZNODE_DELETED);
+            holder.place().lose(Contender.End.ZNODE_DELETED);
         } else if (attempts > 0 && kind == Kind.DELETE && reply.is(ErrorCode.NO_NODE)) {
             succeed(Optional.empty());
         } else if (attempts > 0 && kind == Kind.CREATE && reply.is(ErrorCode.NODE_EXISTS)) {

@@ -2,12 +2,19 @@ package io.quorate.recipe;
 
 import io.quorate.model.ErrorCode;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.SessionVoucher;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /// Sends a request every twelfth of the session timeout. It renews the leases, ends them on time, and notices a
 /// silent server.
 final class Heartbeat {
     private final Link link;
-    private boolean started;
+
+    /// Timers that were set for an earlier interval do nothing.
+    private int generation;
+
+    private long intervalNanos;
     private boolean awaitsEnd;
     private int inFlight;
 
@@ -16,27 +23,36 @@ final class Heartbeat {
     }
 
     void onConnected() {
-        if (!started) {
-            started = true;
-            link.environment.schedule(link.clock.heartbeatNanos(), this::beat);
+        if (intervalNanos != link.clock.heartbeatNanos()) {
+            intervalNanos = link.clock.heartbeatNanos();
+            generation++;
+            awaitsEnd = false;
+            schedule(intervalNanos, this::beat);
+            endLeasesOnTime();
         }
         if (!link.holders.isEmpty()) {
             probe();
         }
     }
 
+    private void schedule(long delayNanos, Runnable task) {
+        int current = generation;
+        link.environment.schedule(delayNanos, () -> {
+            if (current == generation && !link.closed) {
+                task.run();
+            }
+        });
+    }
+
     private void beat() {
-        if (link.closed) {
-            return;
-        }
-        link.environment.schedule(link.clock.heartbeatNanos(), this::beat);
+        schedule(intervalNanos, this::beat);
         endLeasesOnTime();
         if (!link.connected) {
             return;
         }
         if (inFlight == 0) {
             probe();
-            link.holders.forEach(Contender::watchOwnZnodes);
+            link.holders.forEach(Place::watchOwnZnodes);
             return;
         }
         link.silentHeartbeats++;
@@ -55,7 +71,7 @@ final class Heartbeat {
         long remainingNanos = link.clock.remainingNanos(link.now());
         if (!awaitsEnd && !link.holders.isEmpty() && remainingNanos < 2 * link.clock.heartbeatNanos()) {
             awaitsEnd = true;
-            link.environment.schedule(remainingNanos, () -> {
+            schedule(remainingNanos, () -> {
                 awaitsEnd = false;
                 endLeasesOnTime();
             });
@@ -63,23 +79,38 @@ final class Heartbeat {
     }
 
     private void probe() {
-        Contender holder =
-                link.holders.isEmpty() ? null : link.holders.iterator().next();
         long sentNanos = link.now();
-        inFlight++;
-        link.send(holder == null ? read() : Requests.emptyWrite(holder.znode()), reply -> {
-            inFlight--;
-            if (!reply.isTemporary()) {
-                link.clock.onContact(sentNanos, link.now());
+        send(link.queues.isEmpty() ? Requests.exists("/") : SessionVoucher.REQUEST, reply -> {
+            if (reply.isTemporary()) {
+                return;
             }
-            if (holder != null && reply.is(ErrorCode.NO_NODE)) {
-                holder.lose(Contender.End.ZNODE_DELETED);
-            }
+            link.clock.onContact(sentNanos, link.now());
+            OptionalLong ageNanos = SessionVoucher.ageNanos(reply.body(), link.session);
+            ageNanos.ifPresent(age -> link.confirm(sentNanos - age));
+            // A healthy server vouches for the previous heartbeat.
+            reachLeader(ageNanos.orElse(Long.MAX_VALUE) <= intervalNanos * 3 / 2);
         });
     }
 
-    /// A follower that is cut off from its leader still answers reads, but no `sync`.
-    private Request read() {
-        return link.recipes.stream().anyMatch(Mirror.class::isInstance) ? Requests.sync("/") : Requests.exists("/");
+    /// A follower that is cut off from its leader still answers reads, but no write and no `sync`.
+    private void reachLeader(boolean isVouched) {
+        if (!isVouched && !link.holders.isEmpty()) {
+            Place holder = link.holders.iterator().next();
+            send(Requests.emptyWrite(holder.znode()), reply -> {
+                if (reply.is(ErrorCode.NO_NODE)) {
+                    holder.lose(Contender.End.ZNODE_DELETED);
+                }
+            });
+        } else if (link.recipes.stream().anyMatch(Mirror.class::isInstance)) {
+            send(Requests.sync("/"), reply -> {});
+        }
+    }
+
+    private void send(Request request, Consumer<Reply> onReply) {
+        inFlight++;
+        link.send(request, reply -> {
+            inFlight--;
+            onReply.accept(reply);
+        });
     }
 }

@@ -5,6 +5,7 @@ import io.quorate.model.SessionId;
 import io.quorate.protocol.client.Request;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +23,13 @@ final class Link {
     /// All that have not finished, in the order of their start.
     final Set<Recipe<?>> recipes = new LinkedHashSet<>();
 
-    /// The contenders that have a lease.
-    final Set<Contender> holders = new LinkedHashSet<>();
+    /// The places that have a lock.
+    final Set<Place> holders = new LinkedHashSet<>();
+
+    /// For each lock that is held or waited for.
+    final Map<List<String>, LocalQueue> queues = new LinkedHashMap<>();
+
+    final LeaseCounts leases = new LeaseCounts();
 
     private final Map<String, List<Recipe<?>>> watchers = new HashMap<>();
 
@@ -34,12 +40,18 @@ final class Link {
     /// The heartbeats since the last reply from a server.
     int silentHeartbeats;
 
+    private int inFlight;
+
+    /// The last reply or handshake, or the first request or loss of a connection since then.
+    private long awaitedSinceNanos;
+
     private final String idPrefix;
     private long ids;
 
     Link(Environment environment, String chroot, List<Acl> acl, long randomId) {
         this.environment = environment;
         this.clock = new SessionClock(environment.nanoTime());
+        this.awaitedSinceNanos = environment.nanoTime();
         this.chroot = chroot;
         this.acl = List.copyOf(acl);
         this.idPrefix = "_c_" + String.format("%016x", randomId);
@@ -60,22 +72,44 @@ final class Link {
         return silentHeartbeats >= 2;
     }
 
+    /// How long this client has been waiting for any answer from the servers.
+    long unansweredNanos() {
+        return connected && inFlight == 0 ? 0 : now() - awaitedSinceNanos;
+    }
+
+    void setConnected(boolean isConnected) {
+        if (isConnected || unansweredNanos() == 0) {
+            awaitedSinceNanos = now();
+        }
+        connected = isConnected;
+    }
+
+    /// Extends the leases, as a quorum knows of a request that was sent at this time.
+    void confirm(long contactNanos) {
+        // A lease that has ended stays ended.
+        endOverdueLeases();
+        clock.onConfirmed(contactNanos);
+    }
+
     /// Each committed write extends the leases.
     void send(Request request, Consumer<Reply> onReply) {
         boolean isWrite = request instanceof Request.Write;
         long provableNanos = isWrite ? clock.provableAt(now()) : 0;
+        if (inFlight++ == 0 && connected) {
+            awaitedSinceNanos = now();
+        }
         environment.send(request, reply -> {
+            inFlight--;
             if (closed) {
                 return;
             }
             if (isWrite && reply.isOk()) {
-                // A lease that has ended stays ended.
-                endOverdueLeases();
-                clock.onCommitted(provableNanos);
+                confirm(provableNanos);
             }
             boolean wasSilent = isSilent();
             if (!reply.isTemporary()) {
                 silentHeartbeats = 0;
+                awaitedSinceNanos = now();
             }
             onReply.accept(reply);
             if (wasSilent && !isSilent()) {

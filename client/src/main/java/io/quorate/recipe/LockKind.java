@@ -8,7 +8,9 @@ public enum LockKind {
     LATCH("latch-", false),
     /// `InterProcessReadWriteLock`.
     WRITE("__WRIT__", false),
-    READ("__READ__", true);
+    READ("__READ__", true),
+    /// A semaphore. Curator's has another layout.
+    PERMIT("permit-", false);
 
     final String curatorMark;
     final boolean shared;

@@ -8,6 +8,7 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ public final class Presence extends Recipe<Void> {
     }
 
     private final byte[] data;
-    private final MissingParents parents = new MissingParents(this, true, this::onFailure);
+    private final MissingParents parents = new MissingParents(this, ZnodePath.parent(path), true, this::onFailure);
     private final CompletableFuture<Void> removed = new CompletableFuture<>();
 
     /// The sessions in which this presence may have created the znode.
@@ -100,15 +101,18 @@ public final class Presence extends Recipe<Void> {
 
     @Override
     void advance() {
-        if (!parents.isEmpty() && !leaving) {
-            parents.createNext();
-            return;
-        }
         Next now = leaving && next != Next.DELETE ? Next.INSPECT : next;
         // Only an inspection sets the watch, so one follows each write.
         next = now == Next.NOTHING ? now : Next.INSPECT;
         switch (now) {
-            case CREATE -> write(create());
+            case CREATE -> {
+                sessions.add(link.session.value());
+                parents.create(List.of(create()), reply -> {
+                    if (reply.isOk()) {
+                        result.complete(null);
+                    }
+                });
+            }
             case REPLACE -> write(Requests.multi(Requests.delete(path), create()));
             case UPDATE -> write(new Request.SetData(path, data, Requests.ANY_VERSION));
             case DELETE -> send(Requests.delete(path), this::endUnlessTemporary);
@@ -126,9 +130,7 @@ public final class Presence extends Recipe<Void> {
         send(write, reply -> {
             if (reply.isOk()) {
                 result.complete(null);
-            } else if (reply.is(ErrorCode.NO_NODE)) {
-                parents.add(ZnodePath.parent(path));
-            } else if (!reply.is(ErrorCode.NODE_EXISTS) && !reply.isTemporary()) {
+            } else if (!reply.is(ErrorCode.NO_NODE) && !reply.is(ErrorCode.NODE_EXISTS) && !reply.isTemporary()) {
                 onFailure(new RecipeFailure(reply.code(), path, null));
             }
         });

@@ -3,6 +3,7 @@ package io.quorate.recipe;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the names in the queue of a lock: any prefix, the mark of a kind, and ten digits. Contenders of all kinds
@@ -10,12 +11,17 @@ import org.jspecify.annotations.Nullable;
 public final class QueueNames {
     static final String KAZOO_WRITE = "__lock__";
     static final String KAZOO_READ = "__rlock__";
+    static final String CURATOR_SEMAPHORE = "leases";
 
     private static final int DIGITS = 10;
 
     private static final List<String> SHARED = List.of(LockKind.READ.curatorMark, KAZOO_READ);
-    private static final List<String> EXCLUSIVE =
-            List.of(LockKind.MUTEX.curatorMark, LockKind.LATCH.curatorMark, LockKind.WRITE.curatorMark, KAZOO_WRITE);
+    private static final List<String> EXCLUSIVE = List.of(
+            LockKind.MUTEX.curatorMark,
+            LockKind.LATCH.curatorMark,
+            LockKind.WRITE.curatorMark,
+            LockKind.PERMIT.curatorMark,
+            KAZOO_WRITE);
 
     private QueueNames() {}
 
@@ -35,18 +41,28 @@ public final class QueueNames {
         return number;
     }
 
-    /// The nearest contender before `number` that excludes it, or null.
-    static @Nullable String blocker(List<String> names, long number, boolean shared) {
-        String blocker = null;
-        long nearest = -1;
+    /// The nearest contenders before `number` that exclude it, one for each permit; none if there are fewer. It
+    /// cannot have the lock before one of them is gone.
+    static List<String> blockers(List<String> names, long number, LockSpec lock) {
+        boolean shared = lock.kind().shared;
+        TreeMap<Long, String> nearest = new TreeMap<>();
+        long dropped = -1;
         for (String name : names) {
             long other = number(name);
-            if (other < number && other > nearest && !(shared && hasMark(name, SHARED))) {
-                blocker = name;
-                nearest = other;
+            if (other < number && other > dropped && !(shared && hasMark(name, SHARED))) {
+                nearest.put(other, name);
+                if (nearest.size() > lock.permits()) {
+                    dropped = nearest.firstKey();
+                    nearest.remove(dropped);
+                }
             }
         }
-        return blocker;
+        return nearest.size() < lock.permits() ? List.of() : List.copyOf(nearest.values());
+    }
+
+    /// Whether a new contender would have to wait.
+    static boolean isTaken(List<String> names, LockSpec lock) {
+        return !blockers(names, Long.MAX_VALUE, lock).isEmpty();
     }
 
     /// The contender with the lowest number, or null.

@@ -5,6 +5,7 @@ import io.quorate.model.EventType;
 import io.quorate.model.SessionId;
 import io.quorate.model.ZnodePath;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /// All recipes of one client: starts them, and passes them what happens to the session.
 public final class Recipes {
@@ -21,9 +22,7 @@ public final class Recipes {
 
     /// @param waits whether to wait if another contender has the lock
     public Contender contend(LockSpec lock, boolean waits) {
-        Contender contender = new Contender(link, lock, waits);
-        contender.start();
-        return contender;
+        return LocalQueue.contend(link, lock, waits);
     }
 
     /// @param data ignored for a read and a delete
@@ -57,9 +56,31 @@ public final class Recipes {
         return link.clock.marginNanos();
     }
 
+    /// How long this client has been waiting for any answer from the servers.
+    public long unansweredNanos() {
+        return link.unansweredNanos();
+    }
+
+    public LeaseCounts leases() {
+        link.endOverdueLeases();
+        return link.leases;
+    }
+
+    public int waiters() {
+        return link.queues.values().stream().mapToInt(LocalQueue::size).sum();
+    }
+
+    public long longestWaitNanos() {
+        return link.queues.values().stream()
+                .filter(queue -> queue.size() > 0)
+                .mapToLong(queue -> link.now() - queue.first().beginNanos)
+                .max()
+                .orElse(0);
+    }
+
     /// Whether all recipes have finished and left nothing behind.
     public boolean isIdle() {
-        return link.recipes.isEmpty() && link.holders.isEmpty() && !link.hasRoutes();
+        return link.recipes.isEmpty() && link.queues.isEmpty() && !link.hasRoutes();
     }
 
     /// @param handshakeSentNanos taken before the request for this connection was sent
@@ -67,10 +88,10 @@ public final class Recipes {
         if (link.closed) {
             return;
         }
+        link.clock.onHandshake(handshakeSentNanos, timeoutMillis, !session.equals(link.session));
         link.session = session;
-        link.connected = true;
+        link.setConnected(true);
         link.silentHeartbeats = 0;
-        link.clock.onHandshake(handshakeSentNanos, timeoutMillis);
         heartbeat.onConnected();
         link.tellAll(recipe -> {
             recipe.onConnected();
@@ -79,7 +100,7 @@ public final class Recipes {
     }
 
     public void onDisconnected() {
-        link.connected = false;
+        link.setConnected(false);
         link.tellAll(Recipe::onContactChanged);
     }
 
@@ -103,11 +124,24 @@ public final class Recipes {
         }
     }
 
-    /// Ends all leases and recipes. The caller then closes the session, which deletes their znodes.
-    public void close() {
+    /// Ends all leases and recipes.
+    ///
+    /// @return completes when each holder has left or has had its margin. The caller then closes the session, which
+    ///     deletes the znodes.
+    public CompletableFuture<Void> close() {
         link.endOverdueLeases();
+        // Only the holders need their znodes until then.
+        List.copyOf(link.queues.values()).forEach(LocalQueue::close);
+        if (!link.leases.allLeft().isDone()) {
+            link.tellAll(recipe -> {
+                if (recipe instanceof Presence presence) {
+                    var unused = presence.leave();
+                }
+            });
+        }
         link.closed = true;
         link.connected = false;
         link.tellAll(Recipe::onClosed);
+        return link.leases.allLeft();
     }
 }

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 ///
 /// The leader expires a session one timeout after it has learned of the last request. It learns of a handshake at
 /// once, but of other requests only when it pings their follower, every half tick. So a request counts when a write
-/// is committed that was sent a ping interval after its reply. Times are taken before a request is sent, so neither
-/// a slow reply nor a pause of this process extends a lease.
+/// is committed that was sent a ping interval after its reply, or when a server vouches for it. Times are taken
+/// before a request is sent, so neither a slow reply nor a pause of this process extends a lease.
 final class SessionClock {
     /// Half of the longest `tickTime` that this class allows for.
     private static final long MAX_PING_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -41,8 +41,15 @@ final class SessionClock {
         return timeoutNanos / 6;
     }
 
-    void onHandshake(long sentNanos, int timeoutMillis) {
-        timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+    /// Each server grants a timeout within its own limits, and the leader uses the last one that it has learned of,
+    /// which after an election is the first again. So the shortest of a session counts, for running leases too.
+    void onHandshake(long sentNanos, int timeoutMillis, boolean isNewSession) {
+        long grantedNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+        timeoutNanos = isNewSession ? grantedNanos : Math.min(timeoutNanos, grantedNanos);
+        long latestNanos = isNewSession ? sentNanos : leaseEnd(sentNanos);
+        if (validUntilNanos - latestNanos > 0) {
+            validUntilNanos = latestNanos;
+        }
         reportedNanos = sentNanos;
         // The former server may never have reported them.
         recent.clear();
@@ -53,10 +60,14 @@ final class SessionClock {
         dropReported(answeredNanos);
     }
 
-    /// The end of leases that a write sent now proves, once it is committed.
+    /// The time of the last request that counts once a write is committed that is sent now.
     long provableAt(long nowNanos) {
         dropReported(nowNanos);
-        return reportedNanos + timeoutNanos - marginNanos();
+        return reportedNanos;
+    }
+
+    private long leaseEnd(long contactNanos) {
+        return contactNanos + timeoutNanos - marginNanos();
     }
 
     private void dropReported(long nowNanos) {
@@ -70,7 +81,8 @@ final class SessionClock {
         }
     }
 
-    void onCommitted(long provenNanos) {
+    void onConfirmed(long contactNanos) {
+        long provenNanos = leaseEnd(contactNanos);
         if (provenNanos - validUntilNanos > 0) {
             validUntilNanos = provenNanos;
         }

@@ -84,7 +84,7 @@ final class CoordinatorTest {
             assertThat(List.of(first, second)).allMatch(Lease::isValid);
             assertThat(other.readWriteLock("/locks/b").exclusive().tryAcquire()).isEmpty();
         }
-        assertThat(other.readWriteLock("/locks/b").exclusive().tryAcquire()).isPresent();
+        other.readWriteLock("/locks/b").exclusive().tryAcquire().orElseThrow().close();
     }
 
     @Test
@@ -93,7 +93,10 @@ final class CoordinatorTest {
         Lease lease = one.election("/leader").campaign("one");
         await(leader, Optional.of("one"));
         CompletableFuture<Optional<String>> holderAtTheLoss = new CompletableFuture<>();
-        lease.onLost(() -> holderAtTheLoss.complete(leader.get()));
+        lease.onLost(() -> {
+            holderAtTheLoss.complete(leader.get());
+            lease.close();
+        });
 
         one.close();
 

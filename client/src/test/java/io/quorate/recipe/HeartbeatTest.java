@@ -3,10 +3,12 @@ package io.quorate.recipe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Acl;
+import io.quorate.model.ErrorCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Stat;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
+import io.quorate.protocol.client.SessionVoucher;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,6 +38,7 @@ final class HeartbeatTest {
         recipes.onDisconnected();
         recipes.onConnected(SESSION, 12_000, nanos(100));
 
+        environment.unanswered.remove().accept(Reply.failed(ErrorCode.NO_NODE.code()));
         environment.runUntil(9700);
         environment.answer(new Response.Multi(List.of()));
 
@@ -45,8 +48,48 @@ final class HeartbeatTest {
         assertThat(holder.end()).isCompletedWithValue(Contender.End.TIMED_OUT);
     }
 
+    @Test
+    void aShorterTimeoutAfterAReconnectShortensTheLeaseAndTheHeartbeat() {
+        recipes.onConnected(SESSION, 60_000, 0);
+        Contender holder = hold();
+        environment.runUntil(1000);
+
+        recipes.onDisconnected();
+        recipes.onConnected(SESSION, 1200, nanos(1000));
+
+        environment.runUntil(1999);
+        assertThat(holder.end()).isNotDone();
+        environment.runUntil(2000);
+        assertThat(holder.end()).isCompletedWithValue(Contender.End.TIMED_OUT);
+    }
+
+    @Test
+    void aVoucherRenewsFromBeforeItsRequestAndNeedsNoWrite() {
+        recipes.onConnected(SESSION, 12_000, 0);
+        Contender holder = hold();
+        environment.requests.clear();
+
+        environment.runUntil(1500);
+        environment.answer(SessionVoucher.of(SESSION, nanos(200)));
+
+        assertThat(holder.remainingNanos()).isEqualTo(nanos(1000 - 200 + 10_000 - 1500));
+        assertThat(environment.requests).noneMatch(Request.Write.class::isInstance);
+    }
+
+    @Test
+    void aRealZnodeIsNoVoucher() {
+        recipes.onConnected(SESSION, 12_000, 0);
+        Contender holder = hold();
+
+        environment.runUntil(1000);
+        environment.answer(new Response.Data(new byte[] {'0'}, new Stat(7, 7, 0, 0, 0, 0, 0, 1, 1, 0, 7)));
+
+        assertThat(holder.remainingNanos()).isEqualTo(nanos(9000));
+        assertThat(environment.requests.getLast()).isInstanceOf(Request.Write.class);
+    }
+
     private Contender hold() {
-        Contender contender = recipes.contend(new LockSpec("/lock", LockKind.MUTEX, "", false), true);
+        Contender contender = recipes.contend(new LockSpec("/lock", LockKind.MUTEX, "", false, 1), true);
         String path = environment.requests.getFirst().path() + "0000000000";
         environment.answer(new Response.Created(path, new Stat(1, 1, 0, 0, 0, 0, 0, 1, 0, 0, 1)));
         environment.answer(new Response.Names(List.of(path.substring("/lock/".length()))));

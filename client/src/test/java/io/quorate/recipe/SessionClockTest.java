@@ -10,7 +10,7 @@ final class SessionClockTest {
     private final SessionClock clock = new SessionClock(0);
 
     SessionClockTest() {
-        clock.onHandshake(at(1), 12_000);
+        clock.onHandshake(at(1), 12_000, true);
     }
 
     private static long at(int seconds) {
@@ -22,7 +22,7 @@ final class SessionClockTest {
         long provable = clock.provableAt(at(2));
         assertThat(clock.allowsLease(at(2))).isFalse();
 
-        clock.onCommitted(provable);
+        clock.onConfirmed(provable);
 
         assertThat(clock.remainingNanos(at(2))).isEqualTo(at(9));
     }
@@ -31,15 +31,15 @@ final class SessionClockTest {
     void aRequestCountsFromWhenItWasSentOnceTheLeaderMustKnowOfIt() {
         clock.onContact(at(2), at(4));
 
-        assertThat(clock.provableAt(at(6))).isEqualTo(at(11));
-        assertThat(clock.provableAt(at(7))).isEqualTo(at(12));
+        assertThat(clock.provableAt(at(6))).isEqualTo(at(1));
+        assertThat(clock.provableAt(at(7))).isEqualTo(at(2));
     }
 
     @Test
     void aWriteAfterAPauseDoesNotProveThatTheLeaderKnowsOfIt() {
         clock.onContact(at(2), at(2));
 
-        clock.onCommitted(clock.provableAt(at(11)));
+        clock.onConfirmed(clock.provableAt(at(11)));
 
         assertThat(clock.remainingNanos(at(11))).isEqualTo(at(1));
         assertThat(clock.allowsLease(at(11))).isFalse();
@@ -47,10 +47,21 @@ final class SessionClockTest {
 
     @Test
     void noLeaseIsGrantedThatWouldEndBeforeHeartbeatsCanRenewIt() {
-        clock.onCommitted(clock.provableAt(at(1)));
+        clock.onConfirmed(clock.provableAt(at(1)));
 
         // After a pause until 7 s, heartbeats follow at 8, 9, 10, 11 and 12 s. The lease would end at 11 s.
         assertThat(clock.allowsLease(at(7))).isFalse();
         assertThat(clock.allowsLease(at(6))).isTrue();
+    }
+
+    @Test
+    void theShortestTimeoutOfASessionCountsAndANewSessionStartsAfresh() {
+        clock.onHandshake(at(2), 60_000, false);
+        clock.onConfirmed(at(2));
+        assertThat(clock.remainingNanos(at(2))).isEqualTo(at(10));
+
+        clock.onHandshake(at(3), 60_000, true);
+        assertThat(clock.remainingNanos(at(3))).isZero();
+        assertThat(clock.timeoutNanos()).isEqualTo(at(60));
     }
 }

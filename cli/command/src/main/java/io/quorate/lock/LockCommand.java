@@ -154,25 +154,42 @@ public final class LockCommand extends Subcommand {
     private int connectAndRun(ClientSettings settings) {
         Duration connectTimeout = noWait || waitSeconds != null ? Duration.ofSeconds(sessionSeconds) : NO_LIMIT;
         StopSignals signals = new StopSignals(Thread.currentThread());
-        // Closing the coordinator releases the lock. Signals are closed first, so that none prevents it.
+        // Signals are closed first, so that none prevents the end of the session.
         try (Coordinator coordinator = LockConnection.open(settings, credentials, connectTimeout, err());
                 signals) {
-            return coordinator == null ? FAILED : runLocked(coordinator, signals);
+            return coordinator == null ? FAILED : runLocked(coordinator, settings, signals);
         } catch (InterruptedException ignored) {
             return signals.exitCode();
         }
     }
 
-    private int runLocked(Coordinator coordinator, StopSignals signals) throws InterruptedException {
-        Optional<Lease> lease = acquire(coordinator.lock(path).visibleToKazoo());
+    private int runLocked(Coordinator coordinator, ClientSettings settings, StopSignals signals)
+            throws InterruptedException {
+        Optional<Lease> lease = acquire(coordinator.lock(path).visibleToKazoo(), settings.requestTimeoutMillis());
         if (lease.isEmpty()) {
             return BUSY;
         }
+        try {
+            return runCommand(lease.get(), coordinator.sessionTimeout(), signals);
+        } finally {
+            release(lease.get());
+        }
+    }
+
+    private static void release(Lease lease) {
+        try {
+            lease.close();
+        } catch (RequestException ignored) {
+            // An ACL forbids the delete, so the end of the session releases the lock.
+        }
+    }
+
+    private int runCommand(Lease lease, Duration sessionTimeout, StopSignals signals) throws InterruptedException {
         long begin = System.nanoTime();
         signals.commandRuns(true);
         int exitCode;
         try {
-            exitCode = new LockedCommand(lease.get(), coordinator.sessionTimeout(), path, err())
+            exitCode = new LockedCommand(lease, sessionTimeout, path, err())
                     .run(command, () -> signals.commandRuns(false));
         } catch (IOException e) {
             return fail(NOT_STARTED, String.valueOf(e.getMessage()));
@@ -184,7 +201,7 @@ public final class LockCommand extends Subcommand {
     }
 
     /// @return empty if another has the lock for longer than this command may wait
-    private Optional<Lease> acquire(Lock lock) throws InterruptedException {
+    private Optional<Lease> acquire(Lock lock, int requestTimeoutMillis) throws InterruptedException {
         Duration limit = noWait ? Duration.ZERO : waitSeconds == null ? NO_LIMIT : Duration.ofSeconds(waitSeconds);
         long begin = System.nanoTime();
         while (true) {
@@ -199,7 +216,9 @@ public final class LockCommand extends Subcommand {
                     return lease;
                 }
             } catch (RequestException e) {
-                if (!e.is(Failure.REQUEST_TIMEOUT) || System.nanoTime() - begin >= limit.toNanos()) {
+                // tryAcquire gives up early in an outage, but even --no-wait waits for the servers.
+                long patienceNanos = Math.max(limit.toNanos(), TimeUnit.MILLISECONDS.toNanos(requestTimeoutMillis));
+                if (!e.is(Failure.REQUEST_TIMEOUT) || System.nanoTime() - begin >= patienceNanos) {
                     throw e;
                 }
             }

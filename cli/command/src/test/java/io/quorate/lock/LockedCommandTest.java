@@ -56,7 +56,9 @@ final class LockedCommandTest extends AtApacheServer {
     }
 
     private static Lease acquire(Coordinator coordinator) throws InterruptedException {
-        return coordinator.lock(PATH).visibleToKazoo().tryAcquire().orElseThrow();
+        Lease lease = coordinator.lock(PATH).visibleToKazoo().tryAcquire().orElseThrow();
+        lease.onLost(lease::close);
+        return lease;
     }
 
     private int run(Coordinator coordinator, Lease lease, String script) throws IOException {
@@ -190,7 +192,7 @@ final class LockedCommandTest extends AtApacheServer {
             }
         }
         try (Coordinator coordinator = connect()) {
-            assertThat(coordinator.lock(PATH).tryAcquire()).isPresent();
+            acquire(coordinator).close();
         }
     }
 
@@ -243,8 +245,8 @@ final class LockedCommandTest extends AtApacheServer {
     }
 
     private void theNextOwnerFindsNoneOf(List<ProcessHandle> processes) throws Exception {
-        try (Coordinator next = connect()) {
-            next.lock(PATH).acquire(Duration.ofMinutes(1));
+        try (Coordinator next = connect();
+                Lease _ = next.lock(PATH).acquire(Duration.ofMinutes(1))) {
             assertThat(processes).noneMatch(LockedCommandTest::runs);
         }
     }

@@ -15,6 +15,7 @@ import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
+import io.quorate.protocol.client.SessionVoucher;
 import io.quorate.protocol.client.ShedStep;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.SessionMove;
@@ -24,6 +25,7 @@ import io.quorate.replica.Settings;
 import io.quorate.replica.state.DiskWatchdog;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.session.LocalSessions;
 import io.quorate.tree.Applied;
@@ -39,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 final class Replies {
     private final Settings settings;
     private final History history;
+    private final ReplicaClock clock;
     private final DiskWatchdog disk;
     private final Membership membership;
     private final LocalSessions localSessions;
@@ -67,6 +70,7 @@ final class Replies {
         this.memory = memory;
         settings = context.settings();
         history = context.history();
+        clock = context.clock();
         disk = context.disk();
         membership = context.membership();
         localSessions = context.localSessions();
@@ -114,6 +118,10 @@ final class Replies {
             clients.send(client, ServerMessage.Reply.failed(xid, zxid(), ErrorCode.NOT_READ_ONLY));
         } else if (isDiskProbe(request) && !disk.hasProgressedSince(client.openedAtNanos())) {
             clients.send(client, ServerMessage.Reply.failed(xid, zxid(), ErrorCode.NO_NODE));
+        } else if (SessionVoucher.isAskedBy(request) && client.lastConfirmedRequestNanos() != Long.MIN_VALUE) {
+            Response voucher =
+                    SessionVoucher.of(client.session(), clock.nowNanos() - client.lastConfirmedRequestNanos());
+            clients.send(client, new ServerMessage.Reply(xid, zxid(), ErrorCode.OK, voucher));
         } else if (step != null) {
             clients.send(
                     client, new ServerMessage.Reply(xid, zxid(), ErrorCode.OK, shedding.execute(step, client, tree())));

@@ -42,7 +42,7 @@ final class CallersTest extends OnBothServers {
         assertThat(view.get()).isEmpty();
         assertThat(view.isStale()).isFalse();
 
-        Guard guard = coordinator.lock("/locks/a").acquire().guard();
+        Guard guard = closing(coordinator.lock("/locks/a").acquire()).guard();
         guard.create("/state", bytes("1"));
         Registration _ = coordinator.registry("/").register("s", A);
 
@@ -56,10 +56,10 @@ final class CallersTest extends OnBothServers {
     @Test
     void waitersThatGiveUpLeaveTheQueue() throws Exception {
         Lock lock = connect().lock(path);
-        Lease held = lock.acquire();
+        Lease held = closing(lock.acquire());
         Pending<Lease> interrupted = Pending.of(lock::acquire);
         awaitContenders(2);
-        Pending<Lease> patient = Pending.of(() -> lock.acquire(ChronoUnit.FOREVER.getDuration()));
+        Pending<Lease> patient = Pending.of(() -> connect().lock(path).acquire(ChronoUnit.FOREVER.getDuration()));
         awaitContenders(3);
 
         interrupted.thread().interrupt();
@@ -71,13 +71,13 @@ final class CallersTest extends OnBothServers {
         awaitContenders(2);
         assertThat(patient.result()).isNotDone();
         held.close();
-        assertThat(patient.get().isValid()).isTrue();
+        assertThat(closing(patient.get()).isValid()).isTrue();
     }
 
     @Test
     void anInterruptedThreadStartsNothing() throws Exception {
         Coordinator coordinator = connect();
-        Guard guard = coordinator.lock(path).acquire().guard();
+        Guard guard = closing(coordinator.lock(path).acquire()).guard();
 
         for (ThrowingCallable call : List.<ThrowingCallable>of(
                 () -> guard.create(path + "/state", bytes("")),
@@ -96,7 +96,8 @@ final class CallersTest extends OnBothServers {
     void anInterruptedThreadStillReleasesItsLocks() throws Exception {
         FaultyLink link = link();
         Coordinator coordinator = connect(link);
-        Lease _ = coordinator.lock(path).acquire();
+        Lease lease = coordinator.lock(path).acquire();
+        lease.onLost(lease::close);
         link.proxy.delay(Duration.ofMillis(20));
 
         Thread.currentThread().interrupt();
@@ -111,10 +112,14 @@ final class CallersTest extends OnBothServers {
     void closingEndsEverythingAndLeavesNoThread() throws Exception {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         Coordinator coordinator = connect();
-        Lease lease = coordinator.lock(path).acquire();
+        Lease lease = closing(coordinator.lock(path).acquire());
         var contendersAtLoss = new CompletableFuture<Integer>();
-        lease.onLost(() -> contendersAtLoss.complete(
-                Pending.of(() -> children(path)).result().join().size()));
+        lease.onLost(() -> {
+            lease.close();
+            // The waiter leaves at once, and the holder only after its callbacks.
+            awaitContenders(1);
+            contendersAtLoss.complete(1);
+        });
         Pending<Lease> waiter = Pending.of(coordinator.lock(path)::acquire);
         awaitContenders(2);
         Registry registry = coordinator.registry(path + "-services");
@@ -127,7 +132,7 @@ final class CallersTest extends OnBothServers {
         assertThat(contendersAtLoss)
                 .as("the holder is told first")
                 .succeedsWithin(PATIENCE)
-                .isEqualTo(2);
+                .isEqualTo(1);
         assertThat(lease.loss()).contains(Lease.Loss.COORDINATOR_CLOSED);
         assertFails(waiter, IllegalStateException.class);
         assertThat(view.isStale()).isTrue();
@@ -165,7 +170,7 @@ final class CallersTest extends OnBothServers {
     @Test
     void callbacksMayCloseWhatCallsThem() throws Exception {
         Coordinator coordinator = connect();
-        Lease lease = coordinator.lock(path).acquire();
+        Lease lease = closing(coordinator.lock(path).acquire());
         View<List<ServiceInstance>> view =
                 coordinator.registry(path + "-services").watch("s");
         var lossHandled = new CompletableFuture<Void>();
@@ -207,7 +212,7 @@ final class CallersTest extends OnBothServers {
             faulty.add(instances);
             failing.run();
         });
-        Lease lease = coordinator.lock(path).acquire();
+        Lease lease = closing(coordinator.lock(path).acquire());
         var lost = new CompletableFuture<Void>();
         lease.onLost(unblock::join);
         lease.onLost(failing);
@@ -230,12 +235,12 @@ final class CallersTest extends OnBothServers {
     @Test
     void aReleasedLeaseIsNotLostAndHasNoGuard() throws Exception {
         Coordinator coordinator = connect();
-        Lease lease = coordinator.lock(path).acquire();
+        Lease lease = closing(coordinator.lock(path).acquire());
         var lost = new CompletableFuture<Void>();
         lease.onLost(() -> lost.complete(null));
 
         lease.close();
-        Lease next = coordinator.lock(path).acquire();
+        Lease next = closing(coordinator.lock(path).acquire());
         lease.close();
 
         lease.awaitEnd();
@@ -244,13 +249,14 @@ final class CallersTest extends OnBothServers {
         assertThatExceptionOfType(LeaseLostException.class)
                 .isThrownBy(() -> lease.guard().getData(path));
         assertThat(next.guard().getData(path)).isPresent();
+        next.close();
         coordinator.close();
         assertThat(lost).isNotDone();
     }
 
     @Test
     void rejectedWritesKeepTheLease() throws Exception {
-        Lease lease = connect().lock(path).acquire();
+        Lease lease = closing(connect().lock(path).acquire());
         Guard guard = lease.guard();
         String state = path + "-state";
         guard.create(state, new byte[1_000_000]);
@@ -288,7 +294,7 @@ final class CallersTest extends OnBothServers {
     @SuppressWarnings("NullAway")
     void invalidArgumentsAreRejectedAtOnce() throws Exception {
         Coordinator coordinator = connect();
-        Guard guard = coordinator.lock(path).acquire().guard();
+        Guard guard = closing(coordinator.lock(path).acquire()).guard();
         Registry registry = coordinator.registry(path);
 
         for (String invalid : List.of("", "locks", "/locks/", "/a//b", "/a/..")) {

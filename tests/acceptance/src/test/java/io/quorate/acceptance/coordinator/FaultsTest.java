@@ -38,7 +38,7 @@ final class FaultsTest extends OnBothServers {
     @Test
     void aLostReplyNeitherLosesThePlaceNorTakesASecondOne() throws Exception {
         Coordinator first = connect();
-        Lease held = first.lock(path).as("first").acquire();
+        Lease held = closing(first.lock(path).as("first").acquire());
         FaultyLink link = link();
         Lock lock = connect(link).lock(path).as("second").visibleToKazoo();
 
@@ -48,9 +48,9 @@ final class FaultsTest extends OnBothServers {
         assertThat(lock.holder()).contains("first");
         awaitContenders(3);
         List<String> queue = children(path);
-        first.close();
+        held.close();
 
-        Lease lease = waiter.get();
+        Lease lease = closing(waiter.get());
         assertThat(lease.fencingToken()).isGreaterThan(held.fencingToken());
         assertThat(children(path)).hasSize(2).isSubsetOf(queue);
         link.loseReplyTo("-lock-");
@@ -61,7 +61,7 @@ final class FaultsTest extends OnBothServers {
     @Test
     void guardedWritesAndTheirLeaseSurviveLostReplies() throws Exception {
         FaultyLink link = link();
-        Lease lease = connect(link).lock(path).acquire();
+        Lease lease = closing(connect(link).lock(path).acquire());
         Guard guard = lease.guard();
         String state = path + "-state";
 
@@ -87,14 +87,14 @@ final class FaultsTest extends OnBothServers {
         FaultyLink link = link();
         Coordinator former = connect(link);
         long session = former.sessionId();
-        Lease lease = former.lock(path).acquire();
+        Lease lease = closing(former.lock(path).acquire());
         var lost = new CompletableFuture<Void>();
         lease.onLost(() -> lost.complete(null));
         Pending<Lease> waiter = Pending.of(former.lock(path)::acquire);
         awaitContenders(2);
 
         link.cutAndEndSession();
-        Lease next = connect().lock(path).acquire(PATIENCE);
+        Lease next = closing(connect().lock(path).acquire(PATIENCE));
         Pending<Boolean> lateWrite = Pending.of(() -> {
             lease.guard().create(path + "-state", bytes("late"));
             return true;
@@ -107,13 +107,13 @@ final class FaultsTest extends OnBothServers {
         assertThat(next.guard().getData(path + "-state")).isEmpty();
         awaitContenders(2);
         next.close();
-        assertThat(waiter.get().fencingToken()).isGreaterThan(next.fencingToken());
+        assertThat(closing(waiter.get()).fencingToken()).isGreaterThan(next.fencingToken());
         assertThat(former.sessionId()).isNotIn(0L, session);
     }
 
     @Test
     void aDeletedZnodeEndsTheLeaseAndItsGuard() throws Exception {
-        Lease lease = connect().lock(path).acquire();
+        Lease lease = closing(connect().lock(path).acquire());
 
         curator.delete().forPath(path + "/" + children(path).getFirst());
 
@@ -129,12 +129,12 @@ final class FaultsTest extends OnBothServers {
         Coordinator silent = closing(Coordinator.builder(link.proxy.address())
                 .sessionTimeout(Duration.ofSeconds(2))
                 .connect());
-        Lease lease = silent.lock(path).acquire();
+        Lease lease = closing(silent.lock(path).acquire());
         var lost = new CompletableFuture<Void>();
         lease.onLost(() -> lost.complete(null));
 
         link.proxy.stall();
-        Lease _ = connect().lock(path).acquire(PATIENCE);
+        Lease _ = closing(connect().lock(path).acquire(PATIENCE));
 
         assertThat(lease.isValid()).isFalse();
         assertThat(lease.loss()).contains(Lease.Loss.TIMED_OUT);
@@ -151,7 +151,7 @@ final class FaultsTest extends OnBothServers {
                                 + links.getLast().proxy.address())
                         .sessionTimeout(Duration.ofSeconds(20))
                         .connect());
-        Lease lease = coordinator.lock(path).acquire();
+        Lease lease = closing(coordinator.lock(path).acquire());
 
         links.stream()
                 .filter(link -> link.proxy.acceptedCount() > 0)
@@ -167,7 +167,7 @@ final class FaultsTest extends OnBothServers {
     void aTimeoutSaysWhetherServersWereMissing() throws Exception {
         FaultyLink link = link();
         Coordinator coordinator = connect(link);
-        Lease _ = connect().lock(path).acquire();
+        Lease _ = closing(connect().lock(path).acquire());
         View<List<ServiceInstance>> view =
                 coordinator.registry(path + "-services").watch("s");
 
@@ -260,7 +260,7 @@ final class FaultsTest extends OnBothServers {
             Stat stat = curator.checkExists().forPath(path + "/s/a");
             return stat != null && stat.getEphemeralOwner() != session;
         });
-        Lease _ = owner.lock(path + "/lock").acquire(PATIENCE);
+        Lease _ = closing(owner.lock(path + "/lock").acquire(PATIENCE));
         Coordinator stranger = connect();
         assertThat(stranger.registry(path).watch("s").get()).containsExactly(OLD);
         assertRejected(Failure.NO_AUTH, () -> stranger.lock(path + "/lock").acquire());

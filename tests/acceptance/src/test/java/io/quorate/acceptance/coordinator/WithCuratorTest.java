@@ -62,7 +62,7 @@ final class WithCuratorTest extends OnBothServers {
         awaitContenders(1 + ownZnodes);
         assertThat(waiter.result()).isNotDone();
         theirs.release();
-        Lease lease = waiter.get();
+        Lease lease = closing(waiter.get());
 
         assertThat(theirs.acquire(0, MILLISECONDS)).isFalse();
         Pending<Boolean> theirWaiter = Pending.of(() -> {
@@ -81,9 +81,9 @@ final class WithCuratorTest extends OnBothServers {
         ReadWriteLock ours = connect().readWriteLock(path);
         InterProcessLock theirs = new InterProcessReadWriteLock(curator, path).readLock();
 
-        Lease first = ours.shared().acquire();
+        Lease first = closing(ours.shared().acquire());
         assertThat(theirs.acquire(0, MILLISECONDS)).isTrue();
-        Lease second = ours.shared().tryAcquire().orElseThrow();
+        Lease second = closing(ours.shared().tryAcquire().orElseThrow());
         Pending<Lease> writer = Pending.of(ours.exclusive()::acquire);
         awaitContenders(4);
         assertThat(ours.shared().tryAcquire()).isEmpty();
@@ -124,7 +124,7 @@ final class WithCuratorTest extends OnBothServers {
         View<Optional<String>> leader = election.observe();
         assertThat(leader.get()).isEmpty();
 
-        Lease first = election.campaign("我们-1");
+        Lease first = closing(election.campaign("我们-1"));
         var latch = new LeaderLatch(curator, path, "theirs");
         latch.start();
         awaitContenders(2);

@@ -100,13 +100,13 @@ final class RecipesPageTest extends OnTestbed {
         Zk zk = startServer();
         Coordinator owner = testbed.closing(Coordinator.connect(zk.connectString()));
         Coordinator rival = testbed.closing(Coordinator.connect(zk.connectString()));
-        Lease first = owner.lock("/lock").acquire();
+        Lease first = testbed.closing(owner.lock("/lock").acquire());
         first.guard().create("/report", new byte[] {1});
         long session = owner.sessionId();
 
         zk.cutOffUnnoticed(session);
         zk.expire(session);
-        Lease second = rival.lock("/lock").acquire();
+        Lease second = testbed.closing(rival.lock("/lock").acquire());
         zk.heal();
 
         assertThatThrownBy(() -> first.guard().setData("/report", new byte[] {2}))
@@ -123,12 +123,18 @@ final class RecipesPageTest extends OnTestbed {
         var kazoo = testbed.closing(
                 InteractiveProcess.with(Programs.inPython("kazoo_contender.py", servers), testbed.directory()));
         Map<String, Contender> contenders = Map.of(
-                "lock", path -> coordinator.lock(path).tryAcquire().isPresent(),
+                "lock",
+                        path -> coordinator
+                                .lock(path)
+                                .tryAcquire()
+                                .map(testbed::closing)
+                                .isPresent(),
                 "visibleToKazoo",
                         path -> coordinator
                                 .lock(path)
                                 .visibleToKazoo()
                                 .tryAcquire()
+                                .map(testbed::closing)
                                 .isPresent(),
                 "curator", path -> new InterProcessMutex(curator, path).acquire(0, TimeUnit.SECONDS),
                 "kazoo", path -> ask(kazoo, path),

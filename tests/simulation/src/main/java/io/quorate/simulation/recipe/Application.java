@@ -20,7 +20,7 @@ final class Application {
             return new Workload(
                     random.nextBoolean() ? Locks.ALL : List.of(Stage.pick(random, Locks.ALL)),
                     Registrations.SERVICES.subList(0, 1 + random.nextInt(2)),
-                    Stage.pick(random, 1, 1, 2));
+                    Stage.pick(random, 1, 1, 2, 4));
         }
     }
 
@@ -110,7 +110,7 @@ final class Application {
         registrant.poll();
         for (String lock : workload.locks()) {
             if (client.hasCaughtUpWith(lock)) {
-                leases.checkNoOrphans(client, lock);
+                leases.queues.checkNoOrphans(client, lock);
             }
         }
         if (probe != null && probe.token != 0) {
@@ -128,6 +128,7 @@ final class Application {
 
     /// Closes the recipes and the session.
     void close() {
+        leases.onClosing(client);
         client.close();
         if (leases.holders().contains(client) || !client.recipes.isIdle()) {
             throw Guarantee.R_LEAK.violation("%s is closed, but still has leases or recipes", client.process);

@@ -80,6 +80,11 @@ final class Applications {
             }
         }
 
+        @Override
+        public void onShortened(RecipeClient client, long untilNanos) {
+            leases.onShortened(client, untilNanos);
+        }
+
         private boolean isCommitted(Request.Create create) {
             String parent = Truth.parent(String.valueOf(create.path()));
             for (Znode znode : stage.truth.children(parent)) {
@@ -92,7 +97,7 @@ final class Applications {
 
         @Override
         public void onWoken(RecipeClient client, String deleted, List<Request> requests) {
-            leases.onWoken(client, deleted, requests);
+            leases.queues.onWoken(client, deleted, requests);
         }
     }
 }

@@ -42,7 +42,7 @@ final class Attempt {
     }
 
     boolean isShared() {
-        return lock.kind() == LockKind.READ;
+        return lock.kind() == LockKind.READ || lock.kind() == LockKind.PERMIT;
     }
 
     boolean excludes(Attempt other) {
@@ -57,6 +57,16 @@ final class Attempt {
     /// What `isValid` would return. Asking the contender could end the lease, and hide that nothing else does.
     boolean isValid() {
         return holds() && overdueNanos() < 0;
+    }
+
+    boolean waitsFor(RecipeClient by, String path) {
+        return client == by && lock.path().equals(path) && token == 0 && !left;
+    }
+
+    void endBy(long nanos) {
+        if (validUntilNanos - nanos > 0) {
+            validUntilNanos = nanos;
+        }
     }
 
     long overdueNanos() {

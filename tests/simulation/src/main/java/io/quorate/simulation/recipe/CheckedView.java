@@ -90,7 +90,9 @@ final class CheckedView implements Mirror.Listener<CheckedView.Child> {
 
     /// Whether the instances may still be on their way back from an outage.
     private boolean bridges() {
-        return isService && client.connections() > firstConnection && client.connectedForNanos() < stage.timeoutNanos;
+        return isService
+                && client.connections() > firstConnection
+                && client.connectedForNanos() < client.timeoutNanos();
     }
 
     void close() {
@@ -119,7 +121,7 @@ final class CheckedView implements Mirror.Listener<CheckedView.Child> {
             compare();
             comparedZxid = changeZxid;
         } else if (!stale
-                && Math.min(stage.now() - laggingSinceNanos, client.process.runningNanos()) > stage.timeoutNanos / 2
+                && Math.min(stage.now() - laggingSinceNanos, client.process.runningNanos()) > client.timeoutNanos() / 2
                 && !shown.equals(committed())) {
             throw Guarantee.R_VIEW_STALE.violation("%s is outdated for half a session timeout, and is not stale", this);
         }

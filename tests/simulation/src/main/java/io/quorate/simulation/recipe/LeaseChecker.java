@@ -1,10 +1,8 @@
 package io.quorate.simulation.recipe;
 
 import io.quorate.model.EventType;
-import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.client.Request;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.recipe.LockKind;
 import io.quorate.recipe.LockSpec;
@@ -12,8 +10,6 @@ import io.quorate.simulation.report.Guarantee;
 import io.quorate.tree.Change;
 import io.quorate.tree.Znode;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +27,8 @@ final class LeaseChecker {
 
     private static final long TIMER_TOLERANCE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
+    final QueueChecker queues;
+
     private final Stage stage;
     private final Predicate<SessionId> isOperator;
     private final Map<String, Attempt> attempts = new LinkedHashMap<>();
@@ -39,20 +37,20 @@ final class LeaseChecker {
     /// The tokens of which an operator has deleted a znode. Only the guard protects such a lease.
     private final Set<Long> evicted = new HashSet<>();
 
-    private final Set<String> locksWithEvictions = new HashSet<>();
-    private final Map<String, Integer> wokenByDeletion = new HashMap<>();
-    private final Map<SessionId, Long> sessionZxids = new HashMap<>();
-
     LeaseChecker(Stage stage, Predicate<SessionId> isOperator) {
         this.stage = stage;
         this.isOperator = isOperator;
+        queues = new QueueChecker(stage, attempts.values());
         stage.truth.onCommit(this::onCommit);
     }
 
     Attempt begin(RecipeClient client, String path, LockKind kind, boolean visibleToKazoo, boolean waits) {
         String name = client.process + "#" + attempts.size();
         client.process.note(() -> "%s %s %s as %s".formatted(waits ? "ACQUIRES" : "TRIES", kind, path, name));
-        Attempt attempt = new Attempt(client, new LockSpec(path, kind, name, visibleToKazoo), waits);
+        Attempt attempt = new Attempt(
+                client,
+                new LockSpec(path, kind, name, visibleToKazoo, kind == LockKind.PERMIT ? Locks.PERMITS : 1),
+                waits);
         attempts.put(name, attempt);
         return attempt;
     }
@@ -62,12 +60,14 @@ final class LeaseChecker {
     }
 
     boolean isEvicted(Attempt lease) {
-        return evicted.contains(lease.token);
+        return evicted.contains(lease.token) || lease.client.isMisled(lease.session);
     }
 
     boolean hasZnode(Attempt lease) {
         for (Znode znode : stage.truth.children(lease.lock.path())) {
-            if (znode.stat().czxid() == lease.token && Truth.text(znode.data()).equals(lease.lock.owner())) {
+            if (znode.stat().czxid() == lease.token
+                    && (lease.lock.kind() == LockKind.READ
+                            || Truth.text(znode.data()).equals(lease.lock.owner()))) {
                 return true;
             }
         }
@@ -108,6 +108,10 @@ final class LeaseChecker {
             }
         }
         leases.add(lease);
+        queues.checkOrder(lease);
+        if (lease.lock.kind() == LockKind.PERMIT) {
+            checkPermits();
+        }
         if (!lease.isShared()) {
             stage.count(Situation.EXCLUSIVE_LEASE_GRANTED);
         }
@@ -116,7 +120,38 @@ final class LeaseChecker {
         }
     }
 
+    private void checkPermits() {
+        List<Attempt> valid = leases.stream()
+                .filter(one -> one.lock.kind() == LockKind.PERMIT && one.isValid() && !isEvicted(one))
+                .toList();
+        if (valid.size() > Locks.PERMITS) {
+            throw Guarantee.R_EXCLUSIVE.violation("%s all have a permit", valid);
+        }
+        if (valid.size() == Locks.PERMITS) {
+            stage.count(Situation.ALL_PERMITS_TAKEN);
+        }
+    }
+
+    /// Its holders are told now, and have the margin to stop.
+    void onClosing(RecipeClient client) {
+        endBy(client, client.process.nanoTime(), Situation.CLOSED_WHILE_HOLDING);
+    }
+
+    void onShortened(RecipeClient client, long untilNanos) {
+        endBy(client, untilNanos, Situation.TIMEOUT_OF_A_HOLDER_SHORTENED);
+    }
+
+    private void endBy(RecipeClient client, long nanos, Situation ifHolding) {
+        if (leaseOf(client) != null) {
+            stage.count(ifHolding);
+        }
+        leases.stream().filter(lease -> lease.client == client).forEach(lease -> lease.endBy(nanos));
+    }
+
     private void compare(Attempt earlier, Attempt lease) {
+        if (earlier.token == lease.token) {
+            stage.count(Situation.READERS_SHARE_A_ZNODE);
+        }
         if (!earlier.excludes(lease)) {
             if (earlier.isValid() && earlier.lock.path().equals(lease.lock.path())) {
                 stage.count(Situation.SHARED_LEASES_OVERLAP);
@@ -155,9 +190,9 @@ final class LeaseChecker {
                     lease, TimeUnit.NANOSECONDS.toMillis(lease.overdueNanos()));
         }
         // A holder begins to watch its znodes at a heartbeat.
-        long watchedAfterNanos = stage.timeoutNanos / 2;
+        long watchedAfterNanos = client.timeoutNanos() / 2;
         if (lease.holds()
-                && isEvicted(lease)
+                && evicted.contains(lease.token)
                 && !lease.lock.visibleToKazoo()
                 && client.hasCaughtUpWith(lease.lock.path())
                 && client.process.nanoTime() - lease.grantedNanos > watchedAfterNanos
@@ -167,50 +202,13 @@ final class LeaseChecker {
         }
     }
 
-    /// A create of a session that the client has given up may still arrive later; its expiry removes that znode.
-    void checkNoOrphans(RecipeClient client, String path) {
-        for (Znode znode : stage.truth.children(path)) {
-            if (!client.hasHad(znode.owner())) {
-                continue;
-            }
-            Attempt attempt = named(Truth.text(znode.data()));
-            boolean isOrphan = znode.owner().equals(client.sessionId())
-                    ? attempt.left
-                    : (attempt.left || attempt.token == 0)
-                            && znode.stat().czxid() < sessionZxids.getOrDefault(client.sessionId(), 0L);
-            if (isOrphan) {
-                throw Guarantee.R_ORPHAN.violation("%s has left %s/%s behind", attempt, path, znode.nameString());
-            }
-        }
-    }
-
-    /// A waiter that is woken reads the queue.
-    void onWoken(RecipeClient client, String deleted, List<Request> requests) {
-        String path = Truth.parent(deleted);
-        long woken = requests.stream()
-                .filter(request -> request.op() == OpCode.GET_CHILDREN && path.equals(request.path()))
-                .count();
-        if (woken == 0 || !Locks.isLock(path) || locksWithEvictions.contains(path)) {
-            return;
-        }
-        stage.count(Situation.WAITER_WOKEN);
-        long readers = attempts.values().stream()
-                .filter(attempt ->
-                        attempt.client == client && attempt.isShared() && attempt.token == 0 && !attempt.left)
-                .count();
-        if (wokenByDeletion.merge(deleted, (int) Math.max(0, woken - readers), Integer::sum) > 1) {
-            throw Guarantee.R_ONE_WAKES.violation("the deletion of %s wakes several exclusive waiters", deleted);
-        }
-    }
-
     private void onCommit(Truth.Commit commit) {
-        if (commit.txn().txn() instanceof Txn.CreateSession) {
-            sessionZxids.put(commit.session(), commit.txn().zxid().value());
-        }
         if (commit.txn().txn() instanceof Txn.CloseSession) {
             // A lease that was released has promised this time too.
             leases.stream()
-                    .filter(lease -> lease.session.equals(commit.session()) && !lease.client.isClosed())
+                    .filter(lease -> lease.session.equals(commit.session())
+                            && !lease.client.isClosed()
+                            && !lease.client.isMisled(lease.session))
                     .forEach(lease -> checkMargin(lease, "its session expires"));
         }
         for (Change change : commit.changes()) {
@@ -218,37 +216,33 @@ final class LeaseChecker {
                 continue;
             }
             if (change.type() == EventType.CREATED) {
-                checkQueuedOnce(
+                queues.checkQueuedOnce(
                         change.path(), Objects.requireNonNull(commit.after().find(change.path())));
+            } else if (change.type() == EventType.DATA_CHANGED) {
+                stage.count(Situation.PLACE_INHERITED);
             } else {
                 onDeleted(commit, Objects.requireNonNull(commit.before().find(change.path())));
             }
         }
     }
 
-    private void checkQueuedOnce(String path, Znode created) {
-        for (Znode other : stage.truth.children(Truth.parent(path))) {
-            if (other.owner().equals(created.owner())
-                    && Arrays.equals(other.data(), created.data())
-                    && other.stat().czxid() != created.stat().czxid()) {
-                throw Guarantee.R_ORPHAN.violation("%s is created, but its contender has %s", path, other.nameString());
-            }
-        }
-    }
-
     private void onDeleted(Truth.Commit commit, Znode znode) {
-        Attempt lease = named(Truth.text(znode.data()));
         if (isOperator.test(commit.session())) {
             evicted.add(znode.stat().czxid());
-            locksWithEvictions.add(lease.lock.path());
+            queues.onEviction(named(Truth.text(znode.data())).lock.path());
         }
-        if (lease.token != znode.stat().czxid() || lease.left || isEvicted(lease) || !lease.client.isOpen()) {
-            return;
+        for (Attempt lease : leases) {
+            if (lease.token != znode.stat().czxid()
+                    || lease.left
+                    || isEvicted(lease)
+                    || !lease.client.process.isAlive()) {
+                continue;
+            }
+            if (commit.txn().txn() instanceof Txn.CloseSession) {
+                stage.count(Situation.SESSION_OF_A_HOLDER_EXPIRED);
+            }
+            checkMargin(lease, "its znode is deleted");
         }
-        if (commit.txn().txn() instanceof Txn.CloseSession) {
-            stage.count(Situation.SESSION_OF_A_HOLDER_EXPIRED);
-        }
-        checkMargin(lease, "its znode is deleted");
     }
 
     private void checkMargin(Attempt lease, String event) {

@@ -50,10 +50,12 @@ final class LockUser {
         LockKind kind = switch (path) {
             case Locks.MUTEX -> LockKind.MUTEX;
             case Locks.ELECTION -> LockKind.LATCH;
+            case Locks.SEMAPHORE -> LockKind.PERMIT;
             default -> random.nextInt(3) == 0 ? LockKind.WRITE : LockKind.READ;
         };
         waits = random.nextInt(8) > 0;
-        Attempt begun = leases.begin(client, path, kind, kind != LockKind.LATCH && random.nextInt(5) == 0, waits);
+        Attempt begun = leases.begin(
+                client, path, kind, kind != LockKind.LATCH && kind != LockKind.PERMIT && random.nextInt(5) == 0, waits);
         attempt = begun;
         lost = false;
         if (random.nextInt(4) == 0) {
@@ -67,7 +69,7 @@ final class LockUser {
     }
 
     private void leave(Attempt leaving) {
-        if (leaving != attempt || !client.isOpen()) {
+        if (leaving != attempt) {
             return;
         }
         if (leaving.isValid() && client.connections() > connectionsAtGrant) {
@@ -108,6 +110,12 @@ final class LockUser {
                 throw Guarantee.R_SERVED.violation("%s has stopped waiting by itself", current);
             }
             stage.count(Situation.LOCK_WAS_NOT_FREE);
+            leave(current);
+            return;
+        }
+        if (random.nextInt(20) == 0) {
+            // A cancellation crosses the delivery of the lease.
+            stage.count(Situation.GAVE_UP_AS_IT_WAS_GRANTED);
             leave(current);
             return;
         }

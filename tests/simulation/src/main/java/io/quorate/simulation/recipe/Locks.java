@@ -7,7 +7,9 @@ final class Locks {
     static final String MUTEX = Stage.CHROOT + "/locks/mutex";
     static final String READ_WRITE = Stage.CHROOT + "/locks/read-write";
     static final String ELECTION = Stage.CHROOT + "/election";
-    static final List<String> ALL = List.of(MUTEX, READ_WRITE, ELECTION);
+    static final String SEMAPHORE = Stage.CHROOT + "/locks/semaphore";
+    static final int PERMITS = 2;
+    static final List<String> ALL = List.of(MUTEX, READ_WRITE, ELECTION, SEMAPHORE);
 
     private static final String GUARDED = Stage.CHROOT + "/guarded-";
 

@@ -14,7 +14,9 @@ import io.quorate.simulation.report.Guarantee;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -26,6 +28,9 @@ final class RecipeClient implements Environment, SimulatedSession.Listener {
     /// Sees the traffic, to aim faults and to check it.
     interface Tap {
         void onDialed(RecipeClient client);
+
+        /// The leases of the session must end by this time of the process, whatever they have promised.
+        void onShortened(RecipeClient client, long untilNanos);
 
         void onSending(RecipeClient client, Wire wire, Request request);
 
@@ -52,12 +57,18 @@ final class RecipeClient implements Environment, SimulatedSession.Listener {
     private final long[] cutUntilNanos = new long[Stage.SERVERS + 1];
     private SimulatedSession session;
     private @Nullable List<Request> reaction;
+
+    /// When a handshake was sent that may have shortened the timeout of a session without the client's knowledge.
+    private final Map<SessionId, Long> unknownShortenings = new HashMap<>();
+
+    private int writes;
     private int requests;
     private boolean closed;
 
     // As the recipes know it.
     private final List<SessionId> sessions = new ArrayList<>();
     private boolean connected;
+    private long timeoutNanos;
     private int connections;
     private long connectedAtNanos;
     private long seenZxid;
@@ -87,6 +98,20 @@ final class RecipeClient implements Environment, SimulatedSession.Listener {
 
     boolean isClosed() {
         return closed;
+    }
+
+    /// The shortest that the session was granted.
+    long timeoutNanos() {
+        return timeoutNanos;
+    }
+
+    /// Whether the reply that shortens the timeout was lost or late. No client can end its leases in time then.
+    boolean isMisled(SessionId id) {
+        return stage.now() - unknownShortenings.getOrDefault(id, stage.now()) > stage.timeoutNanos / 2;
+    }
+
+    int writes() {
+        return writes;
     }
 
     int connections() {
@@ -130,8 +155,9 @@ final class RecipeClient implements Environment, SimulatedSession.Listener {
     /// Ends the recipes, then the session and the process.
     void close() {
         closed = true;
-        recipes.close();
-        session.send(new Request.Bare(OpCode.CLOSE_SESSION), (_, _) -> process.schedule(0, this::kill));
+        var _ = recipes.close()
+                .thenRun(() -> session.send(
+                        new Request.Bare(OpCode.CLOSE_SESSION), (_, _) -> process.schedule(0, this::kill)));
     }
 
     // ---- for faults
@@ -174,6 +200,7 @@ final class RecipeClient implements Environment, SimulatedSession.Listener {
         if (reaction != null) {
             reaction.add(request);
         }
+        writes += request instanceof Request.Write ? 1 : 0;
         inFlight++;
         process.note(() -> "sends " + Journal.describe(request));
         session.send(
@@ -206,7 +233,10 @@ final class RecipeClient implements Environment, SimulatedSession.Listener {
     // ---- from the session
 
     @Override
-    public void onDialed(Wire wire) {
+    public void onDialed(Wire wire, long askedNanos) {
+        if (askedNanos < timeoutNanos) {
+            unknownShortenings.putIfAbsent(sessionId(), stage.now());
+        }
         tap.onDialed(this);
         if (cutUntilNanos[wire.server] > stage.now()) {
             wire.delayUntil(cutUntilNanos[wire.server]);
@@ -223,8 +253,16 @@ final class RecipeClient implements Environment, SimulatedSession.Listener {
         int server = Objects.requireNonNull(session.wire()).server;
         report(() -> {
             process.note(() -> "is connected to server " + server + " with session " + id);
+            long grantedNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
             if (!id.equals(sessionId())) {
                 sessions.add(id);
+                timeoutNanos = grantedNanos;
+            } else if (grantedNanos < timeoutNanos) {
+                timeoutNanos = grantedNanos;
+                if (!isMisled(id)) {
+                    unknownShortenings.remove(id);
+                }
+                tap.onShortened(this, handshakeSentNanos + grantedNanos - grantedNanos / 6);
             }
             connected = true;
             connections++;

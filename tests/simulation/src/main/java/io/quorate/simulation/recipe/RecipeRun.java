@@ -155,6 +155,13 @@ public final class RecipeRun implements Run {
         Attempt lease = application.hold(Locks.MUTEX);
         await(() -> lease.token != 0 ? null : Guarantee.R_SERVED.violation("%s gets no free lock", lease));
         runFor(stage.timeouts(faults.random, 0.5, 1));
+        int writes = application.client.writes();
+        runFor(stage.timeoutNanos);
+        if (application.client.writes() == writes) {
+            stage.count(Situation.LEASE_RENEWED_WITHOUT_TXNS);
+        } else if (stage.confirmsSessions) {
+            throw Guarantee.R_QUIET.violation("%s writes, although its server can vouch for it", lease);
+        }
         Wire wire = application.client.wire();
         if (wire != null) {
             faults.record(Fault.SILENT_CONNECTION, application.client.process);

@@ -42,7 +42,10 @@ final class Registrant {
         Znode znode = commit.after().find(path);
         if (znode != null) {
             committed.add(Truth.text(znode.data()));
-        } else if (!hasLeft && client.hasHad(commit.session()) && !(commit.txn().txn() instanceof Txn.CloseSession)) {
+        } else if (!hasLeft
+                && !client.isClosed()
+                && client.hasHad(commit.session())
+                && !(commit.txn().txn() instanceof Txn.CloseSession)) {
             throw Guarantee.R_VIEW_GAP.violation("%s has deleted %s without unregistering", client.process, path);
         }
     }

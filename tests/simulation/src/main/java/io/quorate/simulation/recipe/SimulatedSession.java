@@ -24,7 +24,7 @@ final class SimulatedSession {
     /// Called at once, as on the thread that reads from the connection.
     interface Listener {
         /// The session has a new connection, on which nothing is sent yet.
-        void onDialed(Wire wire);
+        void onDialed(Wire wire, long timeoutNanos);
 
         void onConnected(SessionId session, int timeoutMillis, long handshakeSentNanos);
 
@@ -68,6 +68,7 @@ final class SimulatedSession {
 
     // By the clock of the process.
     private long dialedNanos;
+    private long grantedNanos;
     private long lastArrivalNanos;
     private long lastReadNanos;
     private long lastWriteNanos;
@@ -118,8 +119,10 @@ final class SimulatedSession {
         wire = dialed;
         dialedNanos = process.nanoTime();
         lastArrivalNanos = dialedNanos;
-        listener.onDialed(dialed);
-        int timeoutMillis = (int) TimeUnit.NANOSECONDS.toMillis(stage.timeoutNanos);
+        long timeoutNanos =
+                stage.timeoutNanos * (stage.changesTimeouts && process.random().nextInt(3) > 0 ? 2 : 1);
+        listener.onDialed(dialed, timeoutNanos);
+        int timeoutMillis = (int) TimeUnit.NANOSECONDS.toMillis(timeoutNanos);
         dialed.handshake(new ConnectRequest(0, lastZxid, timeoutMillis, id, id.password(), true, false));
         checkSilence(dialed);
     }
@@ -151,7 +154,7 @@ final class SimulatedSession {
         if (watched != wire) {
             return;
         }
-        long limitNanos = connected ? stage.timeoutNanos / 3 * 2 : stage.timeoutNanos / Stage.SERVERS;
+        long limitNanos = connected ? grantedNanos / 3 * 2 : stage.timeoutNanos / Stage.SERVERS;
         long leftNanos = lastArrivalNanos + limitNanos - process.nanoTime();
         if (leftNanos > 0) {
             process.schedule(leftNanos, () -> checkSilence(watched));
@@ -164,7 +167,7 @@ final class SimulatedSession {
         if (open != wire) {
             return;
         }
-        long third = stage.timeoutNanos / 3;
+        long third = grantedNanos / 3;
         long intervalNanos = third - Math.min(TimeUnit.SECONDS.toNanos(1), third / 2);
         if (process.nanoTime() - lastWriteNanos >= intervalNanos) {
             lastWriteNanos = process.nanoTime();
@@ -210,6 +213,7 @@ final class SimulatedSession {
             return;
         }
         id = response.session();
+        grantedNanos = TimeUnit.MILLISECONDS.toNanos(response.timeoutMillis());
         connected = true;
         failures = 0;
         lastWriteNanos = process.nanoTime();
@@ -234,9 +238,8 @@ final class SimulatedSession {
             process.schedule(process.nanoTime() - dialedNanos < SHORT_CONNECTION_NANOS ? pauseNanos() : 0, this::dial);
             return;
         }
-        long leftNanos = id.equals(SessionId.NONE)
-                ? Long.MAX_VALUE
-                : lastReadNanos + stage.timeoutNanos / 3 * 4 - process.nanoTime();
+        long leftNanos =
+                id.equals(SessionId.NONE) ? Long.MAX_VALUE : lastReadNanos + grantedNanos / 3 * 4 - process.nanoTime();
         if (leftNanos <= 0) {
             stage.count(Situation.SESSION_GIVEN_UP_BY_CLIENT);
             expire();

@@ -29,7 +29,13 @@ final class Stage {
     /// rarely as in ZooKeeper, and are cut off before they do.
     final boolean isTight;
 
-    /// The session timeout of all clients.
+    /// Whether connections get either the timeout or twice as much, as from servers with different limits.
+    final boolean changesTimeouts;
+
+    /// Whether the servers vouch for sessions. Otherwise they treat clients as ZooKeeper does.
+    final boolean confirmsSessions;
+
+    /// The shortest session timeout.
     final long timeoutNanos;
 
     /// The time at which all faults end, and applications begin nothing new.
@@ -41,6 +47,8 @@ final class Stage {
         isTight = random.nextInt(4) == 0;
         timeoutNanos = TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS) * (isTight ? 2 : pick(random, 2, 2, 3, 5, 10));
         calmAtNanos = STORM_TIMEOUTS * timeoutNanos + TimeUnit.SECONDS.toNanos(2);
+        changesTimeouts = random.nextInt(4) == 0;
+        confirmsSessions = !isTight && random.nextInt(3) > 0;
         journal = new Journal(this::now);
         truth = new Truth(journal);
         world = new World(settings(random), streams, truth, (_, _) -> null);
@@ -57,8 +65,7 @@ final class Stage {
         // The default for the shortest session; with longer ones, so many heartbeats would only cost time.
         int leaderTimeoutMillis = (int) TimeUnit.NANOSECONDS.toMillis(timeoutNanos / 5);
         FailoverSettings failover = new FailoverSettings(FailoverSettings.DEFAULT.maxHoldMillis(), leaderTimeoutMillis);
-        // Without held connections and heartbeats, servers treat clients as ZooKeeper does.
-        settings.failover = !isTight && random.nextInt(3) > 0 ? failover : FailoverSettings.OFF;
+        settings.failover = confirmsSessions ? failover : FailoverSettings.OFF;
         return settings.build();
     }
 

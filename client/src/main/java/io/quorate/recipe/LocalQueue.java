@@ -1,0 +1,148 @@
+package io.quorate.recipe;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// The contenders of one client for one lock, in the order of their arrival. They share one {@link Place} on the
+/// servers. When it has the lock, it goes to the first of them, and the others get a new one at the end of the queue.
+final class LocalQueue {
+    private final Link link;
+    private final List<String> key;
+    private final Set<Contender> waiters = new LinkedHashSet<>();
+
+    /// Those of the waiters that wait only for the servers.
+    private final Set<Contender> trying = new LinkedHashSet<>();
+
+    private final Set<Place> held = new LinkedHashSet<>();
+
+    /// Invariant: null if there are no waiters, and otherwise fit for the first.
+    private @Nullable Place place;
+
+    private LocalQueue(Link link, List<String> key) {
+        this.link = link;
+        this.key = key;
+    }
+
+    static Contender contend(Link link, LockSpec lock, boolean waits) {
+        // Others list the candidates of an election, so each id has a place of its own.
+        List<String> key = lock.kind() == LockKind.LATCH ? List.of(lock.path(), lock.owner()) : List.of(lock.path());
+        link.endOverdueLeases();
+        LocalQueue queue = link.queues.computeIfAbsent(key, ignored -> new LocalQueue(link, key));
+        Contender contender = new Contender(link, queue, lock, waits);
+        queue.add(contender);
+        return contender;
+    }
+
+    private void add(Contender contender) {
+        waiters.add(contender);
+        if (link.closed) {
+            close();
+            return;
+        }
+        if (!contender.waits) {
+            trying.add(contender);
+        }
+        refuse(contender.waits ? List.of() : List.of(contender), this::wouldWait);
+    }
+
+    void remove(Contender contender) {
+        if (take(contender)) {
+            settle();
+        }
+    }
+
+    int size() {
+        return waiters.size();
+    }
+
+    Contender first() {
+        return waiters.iterator().next();
+    }
+
+    List<Contender> trying() {
+        return List.copyOf(trying);
+    }
+
+    /// The place has the lock. Readers that follow each other all get it.
+    List<Contender> takeHolders(Place granted) {
+        List<Contender> holders = new ArrayList<>(1);
+        do {
+            holders.add(first());
+            take(first());
+        } while (granted.lock.kind().shared && !waiters.isEmpty() && granted.lock.fits(first().lock));
+        held.add(granted);
+        place = null;
+        refuse(trying(), this::wouldWait);
+        return holders;
+    }
+
+    void onBlocked() {
+        refuse(trying(), this::wouldWait);
+    }
+
+    void onEnded(Place ended) {
+        if (held.remove(ended)) {
+            settle();
+        }
+    }
+
+    /// The next waiter tries for itself.
+    void onFailed(RecipeFailure failure) {
+        dropPlace();
+        first().result().completeExceptionally(failure);
+        remove(first());
+    }
+
+    void close() {
+        for (Contender waiter : List.copyOf(waiters)) {
+            take(waiter);
+            waiter.result().completeExceptionally(new RecipeFailure(RecipeFailure.CLOSED, waiter.lock.path(), null));
+        }
+        settle();
+    }
+
+    void refuse(List<Contender> contenders, Predicate<LockSpec> isTaken) {
+        for (Contender contender : contenders) {
+            if (isTaken.test(contender.lock) && take(contender)) {
+                contender.refuse();
+            }
+        }
+        settle();
+    }
+
+    private boolean wouldWait(LockSpec lock) {
+        long holders = held.stream()
+                .filter(other -> !(lock.kind().shared && other.lock.kind().shared))
+                .count();
+        return holders >= lock.permits() || (place != null && place.isBlocked());
+    }
+
+    private boolean take(Contender contender) {
+        trying.remove(contender);
+        return waiters.remove(contender);
+    }
+
+    /// A waiter that gives up leaves its place to the next one, or waiters with timeouts would never move up.
+    private void settle() {
+        if (place != null && (waiters.isEmpty() || !place.lock.fits(first().lock))) {
+            dropPlace();
+        }
+        if (place == null && !waiters.isEmpty()) {
+            place = new Place(link, this, first().lock);
+            place.start();
+        } else if (place == null && held.isEmpty()) {
+            link.queues.remove(key);
+        }
+    }
+
+    private void dropPlace() {
+        if (place != null) {
+            place.cancel();
+            place = null;
+        }
+    }
+}

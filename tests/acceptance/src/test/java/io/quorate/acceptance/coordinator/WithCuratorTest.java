@@ -94,7 +94,7 @@ final class WithCuratorTest extends OnBothServers {
         second.close();
         assertThat(writer.result()).isNotDone();
         theirs.release();
-        assertThat(writer.get().fencingToken()).isGreaterThan(second.fencingToken());
+        assertThat(closing(writer.get()).fencingToken()).isGreaterThan(second.fencingToken());
     }
 
     @Test

@@ -159,7 +159,8 @@ public final class RecipeRun implements Run {
         runFor(stage.timeoutNanos);
         if (application.client.writes() == writes) {
             stage.count(Situation.LEASE_RENEWED_WITHOUT_TXNS);
-        } else if (stage.confirmsSessions) {
+        } else if (stage.confirmsSessions && !stage.changesTimeouts) {
+            // A server that has granted a longer timeout confirms less often than the client asks.
             throw Guarantee.R_QUIET.violation("%s writes, although its server can vouch for it", lease);
         }
         Wire wire = application.client.wire();

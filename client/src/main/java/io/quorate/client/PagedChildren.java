@@ -25,6 +25,7 @@ final class PagedChildren {
         parts = path.equals("/") ? "/" + PARTS : path + "/" + PARTS;
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored")
     CompletableFuture<Response.NamesAndStat> ask() {
         CompletableFuture<Response.NamesAndStat> paged = behind(null).thenCompose(this::goOn);
         return paged.handle((all, failure) -> failure == null ? paged : instead(failure))

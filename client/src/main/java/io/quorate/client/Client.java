@@ -52,7 +52,7 @@ public final class Client implements AutoCloseable {
     private static Client start(ClientSettings settings, @Nullable Dialer dialer, Consumer<WatchEvent> listener) {
         Chroot chroot = settings.servers().chroot();
         EventDispatcher events = new EventDispatcher(chroot, listener);
-        Session session = new Session(settings, dialer, events);
+        Session session = new Session(settings, ServerSelector.of(settings.servers()), dialer, events);
         session.start();
         return new Client(session, events, chroot);
     }

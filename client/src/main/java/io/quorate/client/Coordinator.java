@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /// Locks, elections and a service registry on ZooKeeper or Quorate. Their znodes are those of Apache Curator, so
 /// applications of both kinds exclude and see each other.
@@ -80,6 +81,17 @@ public final class Coordinator implements AutoCloseable {
         return calls.outward(path);
     }
 
+    /// The state of the connection and the last failure. This asks no server and never blocks.
+    public ConnectionStatus status() {
+        return calls.runner.status.published.get();
+    }
+
+    /// Calls `listener` with the current status, and again when it changes, up to `CLOSED`. The calls are made on
+    /// another thread, one at a time. A slow listener skips changes, but always gets the last one.
+    public void onStatusChange(Consumer<? super ConnectionStatus> listener) {
+        calls.runner.status.published.subscribe(calls.callbacks, Objects.requireNonNull(listener, "listener"));
+    }
+
     /// The id of the current session, for logs and for the faults of the test kit. It is 0 while a new session is
     /// being opened.
     public long sessionId() {
@@ -87,7 +99,7 @@ public final class Coordinator implements AutoCloseable {
         return session.state().isFinal() ? 0 : session.id().value();
     }
 
-    /// The timeout that the servers have granted.
+    /// The timeout that the servers have granted; while a session is being opened, the requested one.
     public Duration sessionTimeout() {
         return Duration.ofMillis(calls.runner.session().timeoutMillis());
     }
@@ -114,6 +126,7 @@ public final class Coordinator implements AutoCloseable {
         private ClientSettings settings;
         private List<Acl> acl = Acl.OPEN;
         private long connectTimeoutMillis;
+        private boolean logging = true;
 
         private Builder(ClientSettings settings) {
             this.settings = settings;
@@ -150,14 +163,28 @@ public final class Coordinator implements AutoCloseable {
             return this;
         }
 
+        /// Whether connections, failures and lost leases are logged to the `System.Logger` `io.quorate.client`. By
+        /// default they are.
+        public Builder logging(boolean enabled) {
+            logging = enabled;
+            return this;
+        }
+
+        /// Returns at once, and connects in the background for as long as it takes. Until then, calls wait as in
+        /// any outage, and {@link Coordinator#status} says why.
+        public Coordinator start() {
+            RecipeRunner runner = new RecipeRunner(settings, credentials, acl, new CoordinatorLog(logging));
+            runner.start();
+            return new Coordinator(new RecipeCalls(runner, settings));
+        }
+
         /// Waits for the first session.
         ///
-        /// @throws RequestException if no server answers in time, or if the credentials are rejected
+        /// @throws RequestException if no server answers in time, or if the credentials are rejected or missing
         public Coordinator connect() throws InterruptedException {
-            RecipeRunner runner = new RecipeRunner(settings, credentials, acl);
-            Coordinator coordinator = new Coordinator(new RecipeCalls(runner, settings));
+            Coordinator coordinator = start();
             try {
-                runner.connect(connectTimeoutMillis);
+                coordinator.calls.runner.awaitFirstSession(connectTimeoutMillis);
                 return coordinator;
             } catch (InterruptedException | RuntimeException e) {
                 coordinator.close();

@@ -6,6 +6,7 @@ import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.recipe.Environment;
+import io.quorate.recipe.RecipeFailure;
 import io.quorate.recipe.Recipes;
 import io.quorate.recipe.Reply;
 import java.security.SecureRandom;
@@ -20,7 +21,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the recipes of one coordinator on a real clock and real sessions. One lock orders the callers, the thread
@@ -29,6 +29,12 @@ final class RecipeRunner implements Environment, Session.Listener {
     /// Credentials that a server has rejected may be valid later, such as a renewed Kerberos ticket.
     private static final long PAUSE_AFTER_FAILURE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /// Each attempt leaves a session on the servers, so the pause grows to this multiple.
+    private static final int MAX_PAUSE_FACTOR = 10;
+
+    final CoordinatorLog log;
+    final StatusTracker status;
+
     private final ReentrantLock lock = new ReentrantLock();
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(Daemons.factory("coordinator-timer"));
@@ -36,12 +42,23 @@ final class RecipeRunner implements Environment, Session.Listener {
     private final List<Request.Auth> credentials;
     private final Recipes recipes;
 
+    /// Outlives the sessions, so that a new one knows the current servers and why they have failed.
+    private final ServerSelector servers;
+
+    /// Completes when a server has accepted or rejected this client for the first time.
+    private final CompletableFuture<Void> firstAnswer = new CompletableFuture<>();
+
     // Guarded by the lock.
     private @Nullable Session session;
-    private CompletableFuture<?> authenticated = CompletableFuture.completedFuture(null);
+    private boolean accepted;
+    private boolean loginRequired;
+    private int failedSessions;
     private boolean closed;
 
-    RecipeRunner(ClientSettings wanted, List<Request.Auth> credentials, List<Acl> acl) {
+    RecipeRunner(ClientSettings wanted, List<Request.Auth> credentials, List<Acl> acl, CoordinatorLog log) {
+        this.log = log;
+        this.status = new StatusTracker(log);
+        this.servers = ServerSelector.of(wanted.servers());
         this.settings = wanted.withReadOnlyAllowed(false);
         this.credentials = List.copyOf(credentials);
         // The recipes add the chroot themselves, so that they can create it.
@@ -49,35 +66,25 @@ final class RecipeRunner implements Environment, Session.Listener {
         this.recipes = new Recipes(this, chroot, acl, new SecureRandom().nextLong());
     }
 
-    /// Opens the first session.
-    ///
-    /// @throws RequestException if there is none within the timeout
-    void connect(long timeoutMillis) throws InterruptedException {
-        long beginNanos = System.nanoTime();
-        long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+    /// Begins to open the first session.
+    void start() {
         run(this::openSession);
-        Session first = session();
-        CompletableFuture<?> firstAuthenticated = call(ignored -> authenticated);
-        ConnectionState state = first.awaitConnected(timeoutNanos);
-        if (state == ConnectionState.AUTH_FAILED) {
-            throw RequestException.of(Failure.AUTH_FAILED, null, "the server rejects the credentials");
-        }
-        if (!state.isConnected()) {
-            throw noAnswer(first, timeoutMillis);
-        }
-        try {
-            firstAuthenticated.get(timeoutNanos - (System.nanoTime() - beginNanos), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException ignored) {
-            throw noAnswer(first, timeoutMillis);
-        } catch (ExecutionException ignored) {
-            Client.await(firstAuthenticated);
-        }
     }
 
-    private static RequestException noAnswer(Session session, long timeoutMillis) {
-        String tried = session.servers.unanswered();
-        return RequestException.of(
-                Failure.CONNECTION_LOSS, null, tried.isEmpty() ? "no answer within " + timeoutMillis + " ms" : tried);
+    /// @throws RequestException if no server accepts this client within the timeout
+    void awaitFirstSession(long timeoutMillis) throws InterruptedException {
+        try {
+            firstAnswer.get(timeoutMillis, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException ignored) {
+            String tried = servers.unanswered();
+            RequestException failure = RequestException.of(
+                    Failure.CONNECTION_LOSS,
+                    null,
+                    tried.isEmpty() ? "no answer within " + timeoutMillis + " ms" : tried);
+            throw status.published.get().lastFailure().map(failure::causedBy).orElse(failure);
+        } catch (ExecutionException ignored) {
+            Client.await(firstAnswer);
+        }
     }
 
     /// The current session, or the last one between two sessions.
@@ -108,6 +115,7 @@ final class RecipeRunner implements Environment, Session.Listener {
         run(() -> {
             closed = true;
             recipes.close();
+            status.onClosed();
         });
         timer.shutdownNow();
     }
@@ -118,26 +126,26 @@ final class RecipeRunner implements Environment, Session.Listener {
             run(() -> {
                 if (!closed) {
                     action.run();
+                    status.setSilent(recipes.isSilent());
                 }
             });
         } catch (RuntimeException e) {
             Thread thread = Thread.currentThread();
             thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
+            report(RequestException.of(Failure.SYSTEM_ERROR, null, "the coordinator closes after " + e)
+                    .causedBy(e));
             stop();
             session().end(ConnectionState.CLOSED, Failure.SYSTEM_ERROR, e.toString());
         }
     }
 
     private void openSession() {
-        Session opened = new Session(settings, null, this);
+        Session opened = new Session(settings, servers, null, this);
         session = opened;
         opened.start();
-        // Without the request timeout, as the first connection may take longer.
-        List<Call> logins =
-                credentials.stream().map(auth -> Call.of(auth, null)).collect(Collectors.toUnmodifiableList());
-        logins.forEach(opened.calls::add);
-        authenticated =
-                CompletableFuture.allOf(logins.stream().map(Call::answer).toArray(CompletableFuture<?>[]::new));
+        for (Request.Auth auth : credentials) {
+            opened.calls.add(Call.of(auth, null));
+        }
     }
 
     /// Runs on the thread that reads, so events and replies keep their order.
@@ -153,14 +161,71 @@ final class RecipeRunner implements Environment, Session.Listener {
         react(() -> {
             Session current = session();
             switch (state) {
-                case CONNECTED -> recipes.onConnected(current.id(), current.timeoutMillis(), current.handshakeNanos());
+                case CONNECTED -> onConnected(current);
                 case CONNECTING, CONNECTEDREADONLY -> recipes.onDisconnected();
                 case EXPIRED, AUTH_FAILED, CLOSED -> {
                     recipes.onExpired();
-                    schedule(state == ConnectionState.EXPIRED ? 0 : PAUSE_AFTER_FAILURE_NANOS, this::openSession);
+                    failedSessions =
+                            state == ConnectionState.EXPIRED ? 0 : Math.min(failedSessions + 1, MAX_PAUSE_FACTOR);
+                    schedule(failedSessions * PAUSE_AFTER_FAILURE_NANOS, this::openSession);
                 }
             }
         });
+    }
+
+    private void onConnected(Session current) {
+        accepted = false;
+        loginRequired = false;
+        // A handshake succeeds without valid credentials; only the first reply shows that the server serves us.
+        send(new Request.Watchable(OpCode.EXISTS, "/", false), reply -> {
+            if (!accepted && reply.code() != Reply.CONNECTION_LOSS && reply.code() != Failure.SESSION_EXPIRED.code()) {
+                accepted = true;
+                failedSessions = 0;
+                status.onAccepted(current);
+                firstAnswer.complete(null);
+            }
+        });
+        recipes.onConnected(current.id(), current.timeoutMillis(), current.handshakeNanos());
+    }
+
+    @Override
+    public void onFailure(RequestException failure) {
+        react(() -> {
+            if (loginRequired) {
+                // The end of that connection must not hide its reason.
+                loginRequired = false;
+            } else if (session().state() == ConnectionState.AUTH_FAILED) {
+                onRejected(RequestException.of(Failure.AUTH_FAILED, null, "the server rejects the credentials"));
+            } else {
+                status.onSessionFailure(failure);
+            }
+        });
+    }
+
+    @Override
+    public void onLoginRequired() {
+        react(() -> {
+            loginRequired = true;
+            onRejected(RequestException.of(
+                    Failure.SESSION_CLOSED_REQUIRE_AUTH, null, session().server() + " requires authentication"));
+        });
+    }
+
+    private void onRejected(RequestException failure) {
+        servers.rejected(String.valueOf(failure.detail()));
+        status.onSessionFailure(failure);
+        firstAnswer.completeExceptionally(failure);
+    }
+
+    @Override
+    public void report(RecipeFailure failure) {
+        String path = settings.servers().chroot().inward(failure.path());
+        report(new RequestException(failure.code(), path, failure.getMessage()));
+    }
+
+    /// Counts and logs the failure of a recipe.
+    void report(RequestException failure) {
+        run(() -> status.onRecipeFailure(failure));
     }
 
     @Override
@@ -197,8 +262,8 @@ final class RecipeRunner implements Environment, Session.Listener {
     }
 
     private static int code(@Nullable Throwable failure) {
-        // A session that fails to authenticate ends like one that expires, and another one follows.
-        return failure instanceof RequestException e && !e.is(Failure.AUTH_FAILED)
+        // Recipes outlast a rejected login, as another connection follows.
+        return failure instanceof RequestException e && !StatusTracker.isRejection(e)
                 ? e.code()
                 : Failure.SESSION_EXPIRED.code();
     }

@@ -33,6 +33,9 @@ final class ReplyHandler {
     /// @throws MalformedException if the frame is invalid or out of order
     void onFrame(byte[] frame) {
         ClientCodec.ReplyFrame reply = ClientCodec.readReply(frame);
+        if (reply.errorCode() == Failure.SESSION_CLOSED_REQUIRE_AUTH.code()) {
+            listener.onLoginRequired();
+        }
         switch (reply.xid()) {
             case ClientCodec.NOTIFICATION_XID -> fired(ClientCodec.readNotification(reply.zxid(), reply.body()));
             case ClientCodec.PING_XID, CallQueue.SET_WATCHES_XID -> {}

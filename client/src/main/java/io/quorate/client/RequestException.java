@@ -33,11 +33,14 @@ public final class RequestException extends RuntimeException {
         return new RequestException(code, path, mayBeFull ? "the servers may be at their memory limit" : null);
     }
 
+    RequestException causedBy(Throwable cause) {
+        initCause(cause);
+        return this;
+    }
+
     /// The same failure with the stack trace of the current thread.
     RequestException rethrown() {
-        RequestException copy = new RequestException(code, path, detail);
-        copy.initCause(this);
-        return copy;
+        return new RequestException(code, path, detail).causedBy(this);
     }
 
     /// The error code of the protocol, also if {@link #failure()} is null.

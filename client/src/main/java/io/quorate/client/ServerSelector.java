@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class ServerSelector {
     private static final long FIRST_PAUSE_MILLIS = 50;
     private static final long MAX_PAUSE_MILLIS = 1000;
+    private static final int MAX_DOUBLINGS = 10;
 
     /// @param down whether the connection was refused or the host is unknown
     private record Attempt(String why, boolean down) {}
@@ -30,6 +31,7 @@ final class ServerSelector {
 
     private final AtomicReference<@Nullable ServerAddress> preferred = new AtomicReference<>();
 
+    private @Nullable String rejection;
     private int next;
     private int attempts;
     private int rounds;
@@ -40,6 +42,10 @@ final class ServerSelector {
     ServerSelector(List<ServerAddress> servers, @Nullable ServiceRefresh refresh) {
         this.order = shuffled(servers);
         this.refresh = refresh;
+    }
+
+    static ServerSelector of(ConnectString servers) {
+        return new ServerSelector(servers.servers(), ServiceRefresh.of(servers.service()));
     }
 
     private static List<ServerAddress> shuffled(List<ServerAddress> servers) {
@@ -82,6 +88,7 @@ final class ServerSelector {
     synchronized void answered() {
         attempts = 0;
         rounds = 0;
+        rejection = null;
         unanswered.clear();
     }
 
@@ -97,9 +104,15 @@ final class ServerSelector {
         return true;
     }
 
+    /// The server has answered, but rejects this client. A quick retry would not change that.
+    synchronized void rejected(String why) {
+        rejection = why;
+        rounds = MAX_DOUBLINGS;
+    }
+
     /// Grows from round to round. It is random, so that not all clients return to a restarted ensemble at once.
     long pauseNanos() {
-        long millis = Math.min(MAX_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(rounds, 10));
+        long millis = Math.min(MAX_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(rounds, MAX_DOUBLINGS));
         return TimeUnit.MILLISECONDS.toNanos(
                 millis / 2 + ThreadLocalRandom.current().nextLong(millis / 2 + 1));
     }
@@ -112,6 +125,9 @@ final class ServerSelector {
     synchronized String unanswered() {
         StringJoiner tried = new StringJoiner(", ");
         unanswered.forEach((server, attempt) -> tried.add(server + ": " + attempt.why()));
+        if (rejection != null) {
+            tried.add(rejection);
+        }
         return tried.toString();
     }
 

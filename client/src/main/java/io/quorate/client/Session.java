@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
 /// One session with an ensemble. Its thread connects, reads replies, and reconnects until the session ends.
@@ -33,6 +34,12 @@ final class Session {
 
         /// A watch has fired. The path is that of the servers, with the chroot.
         void onNotification(ServerMessage.Notification notification);
+
+        /// An attempt to connect, a connection or the session has failed. Called before the change of the state.
+        default void onFailure(RequestException failure) {}
+
+        /// The server serves only authenticated clients, and is about to close the connection.
+        default void onLoginRequired() {}
     }
 
     /// How long {@link #close} waits for the reply; without it the session expires by itself.
@@ -74,13 +81,11 @@ final class Session {
     private long lastHeardNanos = System.nanoTime();
 
     /// @param dialer null for connections to the addresses of the servers
-    Session(ClientSettings settings, @Nullable Dialer dialer, Listener listener) {
+    Session(ClientSettings settings, ServerSelector servers, @Nullable Dialer dialer, Listener listener) {
         this.settings = settings;
         this.dialer = dialer;
         this.listener = listener;
-        this.servers = new ServerSelector(
-                settings.servers().servers(),
-                ServiceRefresh.of(settings.servers().service()));
+        this.servers = servers;
         this.replies = new ReplyHandler(calls, watches, listener, this::refused);
         this.timeoutMillis = settings.sessionTimeoutMillis();
     }
@@ -180,6 +185,7 @@ final class Session {
         if (open != null) {
             open.close();
         }
+        listener.onFailure(RequestException.of(failure, null, why));
         listener.onStateChanged(last);
     }
 
@@ -337,6 +343,7 @@ final class Session {
             lock.unlock();
         }
         if (goesOn) {
+            listener.onFailure(RequestException.of(Failure.CONNECTION_LOSS, null, why));
             listener.onStateChanged(ConnectionState.CONNECTING);
         }
         calls.disconnected(why);
@@ -344,6 +351,9 @@ final class Session {
 
     /// A server could not be reached. After a round through all servers, waiting calls fail, and the client pauses.
     private void failed(ServerAddress at, Exception cause) {
+        Failure failure = cause instanceof SaslException ? Failure.AUTH_FAILED : Failure.CONNECTION_LOSS;
+        listener.onFailure(
+                RequestException.of(failure, null, at + ": " + reason(cause)).causedBy(cause));
         boolean known = !id.equals(SessionId.NONE);
         // A third more than the timeout: by then the ensemble has expired the session.
         long leftNanos = lastHeardNanos + TimeUnit.MILLISECONDS.toNanos(timeoutMillis) / 3 * 4 - System.nanoTime();

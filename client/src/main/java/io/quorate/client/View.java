@@ -3,8 +3,6 @@ package io.quorate.client;
 import io.quorate.recipe.Mirror;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -18,14 +16,12 @@ public final class View<T> implements AutoCloseable {
     private record State<T>(T value, boolean stale) {}
 
     private final RecipeCalls calls;
-    private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
-    private volatile State<T> state;
-    private volatile boolean closed;
+    private final Published<State<T>> state;
     private volatile Runnable leave = () -> {};
 
     private View(RecipeCalls calls, T empty) {
         this.calls = calls;
-        this.state = new State<>(empty, true);
+        this.state = new Published<>(new State<>(empty, true));
     }
 
     /// Waits for the first value.
@@ -45,7 +41,7 @@ public final class View<T> implements AutoCloseable {
 
             @Override
             public void onChange(List<C> children, boolean stale) {
-                view.show(new State<>(valueOf.apply(children), stale));
+                view.state.set(new State<>(valueOf.apply(children), stale));
             }
         };
         Mirror<C> mirror = calls.start(recipes -> recipes.mirror(path, bridgesOutages, listener));
@@ -56,66 +52,26 @@ public final class View<T> implements AutoCloseable {
 
     /// The current value. This asks no server and never blocks.
     public T get() {
-        return state.value();
+        return state.get().value();
     }
 
     /// Whether the value may be out of date: there is no connection, the server has been silent for a sixth of the
     /// session timeout, the view is catching up after a reconnect, or it is closed.
     public boolean isStale() {
-        return state.stale();
+        return state.get().stale();
     }
 
     /// Calls `listener` with the current value, and again when the value or {@link #isStale} changes. The calls are
     /// made on another thread, one at a time. A slow listener skips values, but always gets the last one.
     public void onChange(Consumer<? super T> listener) {
-        Subscriber subscriber = new Subscriber(Objects.requireNonNull(listener, "listener"));
-        subscribers.add(subscriber);
-        subscriber.wake();
+        Objects.requireNonNull(listener, "listener");
+        state.subscribe(calls.callbacks, current -> listener.accept(current.value()));
     }
 
     /// Stops following the servers. Listeners are not called any more, though a call may still be running.
     @Override
     public void close() {
-        closed = true;
+        state.mute();
         calls.runner.run(leave);
-    }
-
-    private void show(State<T> next) {
-        if (!next.equals(state)) {
-            state = next;
-            subscribers.forEach(Subscriber::wake);
-        }
-    }
-
-    private final class Subscriber implements Runnable {
-        private final Consumer<? super T> listener;
-        private final AtomicBoolean running = new AtomicBoolean();
-        private volatile boolean due;
-
-        Subscriber(Consumer<? super T> listener) {
-            this.listener = listener;
-        }
-
-        void wake() {
-            due = true;
-            if (!closed && running.compareAndSet(false, true)) {
-                calls.callbacks.run(this);
-            }
-        }
-
-        @Override
-        public void run() {
-            try {
-                while (due && !closed) {
-                    due = false;
-                    listener.accept(get());
-                }
-            } finally {
-                running.set(false);
-                if (due) {
-                    wake();
-                }
-            }
-        }
     }
 }

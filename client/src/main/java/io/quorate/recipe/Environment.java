@@ -20,4 +20,7 @@ public interface Environment {
 
     /// Closes the connection, so that the session moves to another server.
     void reconnect();
+
+    /// Makes a failure known for which no caller waits. The recipe goes on.
+    default void report(RecipeFailure failure) {}
 }

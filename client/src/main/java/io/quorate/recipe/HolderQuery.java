@@ -15,12 +15,7 @@ public final class HolderQuery extends Recipe<Optional<String>> {
 
     @Override
     void advance() {
-        send(Requests.sync(path), reply -> {
-            // A server that requires a login answers only the first request.
-            if (reply.is(ErrorCode.SESSION_CLOSED_REQUIRE_AUTH)) {
-                fail(reply);
-            }
-        });
+        send(Requests.sync(path), reply -> {});
         send(Requests.getChildren(path), reply -> {
             List<String> names = Requests.children(reply);
             String first = names == null ? null : QueueNames.first(names);

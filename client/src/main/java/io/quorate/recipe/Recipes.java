@@ -57,6 +57,11 @@ public final class Recipes {
         return link.clock.marginNanos();
     }
 
+    /// Whether the server has not answered for a sixth of the session timeout.
+    public boolean isSilent() {
+        return link.isSilent();
+    }
+
     /// Whether all recipes have finished and left nothing behind.
     public boolean isIdle() {
         return link.recipes.isEmpty() && link.holders.isEmpty() && !link.hasRoutes();

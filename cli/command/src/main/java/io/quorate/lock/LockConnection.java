@@ -24,7 +24,7 @@ final class LockConnection {
     /// @return null if there is no connection; the reason is printed
     static @Nullable Coordinator open(ClientSettings settings, String credentials, Duration timeout, PrintWriter err)
             throws InterruptedException {
-        Coordinator.Builder builder = Coordinator.builder(settings);
+        Coordinator.Builder builder = Coordinator.builder(settings).logging(false);
         if (!credentials.isEmpty()) {
             Credentials parsed = Credentials.parse(credentials);
             builder.auth(parsed.scheme(), parsed.secret());

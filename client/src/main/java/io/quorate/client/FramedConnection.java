@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// A connection that transfers frames: a length of 4 bytes, then the data. One thread reads, one writes, and any
@@ -17,68 +18,90 @@ final class FramedConnection implements AutoCloseable {
     private static final int MAX_WORD_BYTES = 1024;
     private static final int BUFFER_BYTES = 64 * 1024;
 
+    /// Below TLS, if that is used.
     private final Socket socket;
+
+    private final @Nullable InetAddress address;
     private final int maxFrameBytes;
     private final DataInputStream in;
     private final OutputStream out;
 
-    private FramedConnection(Socket socket, int maxFrameBytes) throws IOException {
+    private final long deadlineNanos;
+    private boolean hasDeadline = true;
+    private int timeoutMillis;
+
+    private FramedConnection(
+            Socket socket,
+            ServerAddress server,
+            @Nullable InetAddress address,
+            ClientSettings settings,
+            int timeoutMillis,
+            long deadlineNanos)
+            throws IOException {
         this.socket = socket;
-        this.maxFrameBytes = maxFrameBytes;
-        this.in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES));
-        this.out = socket.getOutputStream();
+        this.address = address;
+        this.maxFrameBytes = settings.maxFrameBytes();
+        this.timeoutMillis = timeoutMillis;
+        this.deadlineNanos = deadlineNanos;
+        socket.setTcpNoDelay(true);
+        socket.setSoTimeout(waitMillis(timeoutMillis, deadlineNanos));
+        Tls tls = settings.tls();
+        Socket top = tls == null ? socket : tls.over(socket, server);
+        this.in = new DataInputStream(new BufferedInputStream(top.getInputStream(), BUFFER_BYTES));
+        this.out = top.getOutputStream();
     }
 
-    /// @param dialer null to connect to the addresses of the server
+    /// @param address one of the server's; null if `dialer` opens the connection
+    /// @param timeoutMillis for each step
+    /// @param limitNanos for all steps together, until {@link #removeDeadline}
     static FramedConnection open(
-            ServerAddress server, int timeoutMillis, ClientSettings settings, @Nullable Dialer dialer)
+            ServerAddress server,
+            @Nullable InetAddress address,
+            @Nullable Dialer dialer,
+            ClientSettings settings,
+            int timeoutMillis,
+            long limitNanos)
             throws IOException {
-        if (dialer == null) {
-            return open(server, timeoutMillis, settings);
-        }
-        Socket socket = dialer.connect(server, timeoutMillis);
+        long deadlineNanos = System.nanoTime() + limitNanos;
+        int connectMillis = waitMillis(timeoutMillis, deadlineNanos);
+        Socket socket = dialer == null ? new Socket() : dialer.connect(server, connectMillis);
         try {
-            return over(socket, server, timeoutMillis, settings);
+            if (dialer == null) {
+                socket.connect(new InetSocketAddress(address, server.port()), connectMillis);
+            }
+            return new FramedConnection(socket, server, address, settings, timeoutMillis, deadlineNanos);
         } catch (IOException e) {
             socket.close();
             throw e;
         }
     }
 
-    private static FramedConnection over(
-            Socket socket, ServerAddress server, int timeoutMillis, ClientSettings settings) throws IOException {
-        socket.setTcpNoDelay(true);
+    private static int waitMillis(int timeoutMillis, long deadlineNanos) {
+        long leftMillis = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
+        return (int) Math.max(1, Math.min(timeoutMillis, leftMillis));
+    }
+
+    /// Null if a dialer has opened the connection.
+    @Nullable
+    InetAddress address() {
+        return address;
+    }
+
+    /// The timeout of {@link #receive}. Set it before the deadline is removed.
+    void readTimeout(int millis) {
+        timeoutMillis = millis;
+    }
+
+    void removeDeadline() throws IOException {
+        hasDeadline = false;
         socket.setSoTimeout(timeoutMillis);
-        Tls tls = settings.tls();
-        return new FramedConnection(tls == null ? socket : tls.over(socket, server), settings.maxFrameBytes());
-    }
-
-    /// Tries each address of the host in turn; `timeoutMillis` is for all of them together.
-    private static FramedConnection open(ServerAddress server, int timeoutMillis, ClientSettings settings)
-            throws IOException {
-        InetAddress[] addresses = InetAddress.getAllByName(server.host());
-        int share = Math.max(1, timeoutMillis / addresses.length);
-        IOException refusal = null;
-        for (InetAddress address : addresses) {
-            Socket socket = new Socket();
-            try {
-                socket.connect(new InetSocketAddress(address, server.port()), share);
-                return over(socket, server, share, settings);
-            } catch (IOException e) {
-                socket.close();
-                refusal = refusal == null ? e : refusal;
-            }
-        }
-        throw refusal == null ? new IOException("no address for " + server.host()) : refusal;
-    }
-
-    /// The timeout of {@link #receive}.
-    void readTimeout(int millis) throws IOException {
-        socket.setSoTimeout(millis);
     }
 
     /// The next frame; waits for it.
     byte[] receive() throws IOException {
+        if (hasDeadline) {
+            socket.setSoTimeout(waitMillis(timeoutMillis, deadlineNanos));
+        }
         int length = in.readInt();
         if (length < 0 || length > maxFrameBytes) {
             throw new IOException("an answer of " + length + " bytes; this client takes at most " + maxFrameBytes
@@ -103,7 +126,7 @@ final class FramedConnection implements AutoCloseable {
         return new String(in.readNBytes(MAX_WORD_BYTES), StandardCharsets.US_ASCII).strip();
     }
 
-    /// Also ends blocked reads and writes.
+    /// Also ends blocked reads and writes. It bypasses TLS, whose orderly close would wait for a silent server.
     @Override
     public void close() {
         try {

@@ -1,6 +1,9 @@
 package io.quorate.client;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Searches for a server with a quorum while the client is connected to a read-only one. When one is found, it
@@ -17,6 +20,7 @@ record ReadWriteServerSearch(
     private static final long FIRST_PAUSE_MILLIS = 100;
     private static final long MAX_PAUSE_MILLIS = 60_000;
     private static final int TIMEOUT_MILLIS = 1000;
+    private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     @Override
     public void run() {
@@ -33,7 +37,7 @@ record ReadWriteServerSearch(
 
     private boolean foundOne() {
         for (ServerAddress server : servers.all()) {
-            if (!server.equals(here) && canWrite(server)) {
+            if (dialer == null ? foundAddress(server) : !server.equals(here) && canWrite(server, null)) {
                 servers.prefer(server);
                 readOnlyConnection.close();
                 return true;
@@ -42,8 +46,25 @@ record ReadWriteServerSearch(
         return false;
     }
 
-    private boolean canWrite(ServerAddress server) {
-        try (FramedConnection connection = FramedConnection.open(server, TIMEOUT_MILLIS, settings, dialer)) {
+    private boolean foundAddress(ServerAddress server) {
+        HostAddresses host = servers.addressesOf(server);
+        try {
+            for (InetAddress address : host.resolve()) {
+                boolean isHere = server.equals(here) && address.equals(readOnlyConnection.address());
+                if (!isHere && canWrite(server, address)) {
+                    host.prefer(address);
+                    return true;
+                }
+            }
+        } catch (UnknownHostException ignored) {
+            // This server cannot be reached.
+        }
+        return false;
+    }
+
+    private boolean canWrite(ServerAddress server, @Nullable InetAddress address) {
+        try (FramedConnection connection =
+                FramedConnection.open(server, address, dialer, settings, TIMEOUT_MILLIS, LIMIT_NANOS)) {
             return connection.ask("isro").equals("rw");
         } catch (IOException ignored) {
             // This server cannot be reached.

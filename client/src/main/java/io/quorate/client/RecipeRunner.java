@@ -211,6 +211,11 @@ final class RecipeRunner implements Environment, Session.Listener {
         });
     }
 
+    @Override
+    public boolean retriesCalls() {
+        return true;
+    }
+
     private void onRejected(RequestException failure) {
         servers.rejected(String.valueOf(failure.detail()));
         status.onSessionFailure(failure);
@@ -243,6 +248,9 @@ final class RecipeRunner implements Environment, Session.Listener {
     @Override
     public void send(Request request, Consumer<Reply> onReply) {
         Session current = Objects.requireNonNull(session);
+        if (request instanceof Request.Write) {
+            current.retryClose();
+        }
         Call call = Call.of(request, request.path());
         // Before the call is queued, so that the handler runs on the thread that reads.
         var unused = call.answer().whenComplete((response, failure) -> {

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 public record Sasl(Login login, @Nullable String principal, String service, boolean canonical) {
     /// Whether the server accepts the client.
     boolean prove(FramedConnection connection, ServerAddress server) throws IOException {
-        try (ClientExchange exchange = new ClientExchange(login, Service.CLIENTS, principal(server))) {
+        try (ClientExchange exchange =
+                new ClientExchange(login, Service.CLIENTS, principal(server, connection.address()))) {
             byte[] token = exchange.initialToken();
             for (int xid = 1; token != null; xid++) {
                 JuteWriter out = new JuteWriter();
@@ -35,11 +36,14 @@ public record Sasl(Login login, @Nullable String principal, String service, bool
         }
     }
 
-    private String principal(ServerAddress server) throws IOException {
+    /// The addresses of one name can be different servers, each with its own canonical name.
+    private String principal(ServerAddress server, @Nullable InetAddress address) throws IOException {
         if (principal != null) {
             return principal;
         }
-        String host = canonical ? InetAddress.getByName(server.host()).getCanonicalHostName() : server.host();
+        String host = canonical
+                ? (address == null ? InetAddress.getByName(server.host()) : address).getCanonicalHostName()
+                : server.host();
         return service + "/" + host.toLowerCase(Locale.ROOT);
     }
 }

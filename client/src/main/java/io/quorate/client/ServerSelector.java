@@ -1,7 +1,9 @@
 package io.quorate.client;
 
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,10 @@ final class ServerSelector {
     private volatile List<ServerAddress> order;
 
     private final @Nullable ServiceRefresh refresh;
+    private final HostAddresses.Resolver resolver;
+
+    /// Guarded by `this`.
+    private final Map<ServerAddress, HostAddresses> hosts = new HashMap<>();
 
     /// Guarded by `this`: the session's thread writes, other threads read.
     private final Map<ServerAddress, Attempt> unanswered = new LinkedHashMap<>();
@@ -39,13 +45,14 @@ final class ServerSelector {
     /// Each client uses a random order, which distributes clients over the servers.
     ///
     /// @param refresh null if the servers stay the same
-    ServerSelector(List<ServerAddress> servers, @Nullable ServiceRefresh refresh) {
+    ServerSelector(List<ServerAddress> servers, @Nullable ServiceRefresh refresh, HostAddresses.Resolver resolver) {
+        this.resolver = resolver;
         this.order = shuffled(servers);
         this.refresh = refresh;
     }
 
     static ServerSelector of(ConnectString servers) {
-        return new ServerSelector(servers.servers(), ServiceRefresh.of(servers.service()));
+        return new ServerSelector(servers.servers(), ServiceRefresh.of(servers.service()), InetAddress::getAllByName);
     }
 
     private static List<ServerAddress> shuffled(List<ServerAddress> servers) {
@@ -72,9 +79,15 @@ final class ServerSelector {
         return server;
     }
 
-    private void update(List<ServerAddress> found) {
+    synchronized HostAddresses addressesOf(ServerAddress server) {
+        return hosts.computeIfAbsent(server, ignored -> new HostAddresses(server.host(), resolver));
+    }
+
+    private synchronized void update(List<ServerAddress> found) {
         if (!Set.copyOf(found).equals(Set.copyOf(order))) {
             order = shuffled(found);
+            hosts.keySet().retainAll(found);
+            unanswered.keySet().retainAll(found);
             next = 0;
             attempts = 0;
         }
@@ -111,8 +124,9 @@ final class ServerSelector {
     }
 
     /// Grows from round to round. It is random, so that not all clients return to a restarted ensemble at once.
-    long pauseNanos() {
-        long millis = Math.min(MAX_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(rounds, MAX_DOUBLINGS));
+    synchronized long pauseNanos(long maxMillis) {
+        long millis =
+                Math.min(Math.min(MAX_PAUSE_MILLIS, maxMillis), FIRST_PAUSE_MILLIS << Math.min(rounds, MAX_DOUBLINGS));
         return TimeUnit.MILLISECONDS.toNanos(
                 millis / 2 + ThreadLocalRandom.current().nextLong(millis / 2 + 1));
     }

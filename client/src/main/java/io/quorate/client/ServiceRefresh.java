@@ -1,7 +1,11 @@
 package io.quorate.client;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /// Repeats the SRV lookup before the client connects, unless the last lookup is recent. As in ZooKeeper's
@@ -12,9 +16,14 @@ final class ServiceRefresh {
 
     private static final long DEFAULT_INTERVAL_SECONDS = 60;
 
+    /// A lease may depend on this connection. The result of a slower lookup is used for a later attempt.
+    private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
     private final ServiceName service;
     private final long intervalNanos;
     private long askedNanos = System.nanoTime();
+    private @Nullable FutureTask<List<ServerAddress>> lookup;
+    private volatile @Nullable List<ServerAddress> found;
 
     ServiceRefresh(ServiceName service, long intervalNanos) {
         this.service = service;
@@ -31,16 +40,19 @@ final class ServiceRefresh {
 
     /// @param known the servers to keep if DNS does not reply
     List<ServerAddress> servers(List<ServerAddress> known) {
-        if (System.nanoTime() - askedNanos < intervalNanos) {
-            return known;
-        }
-        try {
-            return service.servers();
-        } catch (IllegalArgumentException ignored) {
-            // The ensemble may be healthy even though DNS is not.
-            return known;
-        } finally {
+        FutureTask<List<ServerAddress>> running = lookup;
+        boolean due = System.nanoTime() - askedNanos >= intervalNanos;
+        if (due && (running == null || running.isDone())) {
             askedNanos = System.nanoTime();
+            running = new FutureTask<>(() -> found = service.servers());
+            lookup = running;
+            Daemons.start("client-lookup", running);
+            try {
+                running.get(WAIT_NANOS, TimeUnit.NANOSECONDS);
+            } catch (ExecutionException | TimeoutException | InterruptedException ignored) {
+                // The ensemble may be healthy even though DNS is not.
+            }
         }
+        return Objects.requireNonNullElse(found, known);
     }
 }

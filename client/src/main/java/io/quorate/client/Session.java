@@ -1,6 +1,5 @@
 package io.quorate.client;
 
-import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.JuteWriter;
@@ -8,22 +7,13 @@ import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.ConnectRequest;
 import io.quorate.protocol.client.ConnectResponse;
-import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
-import java.io.EOFException;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
 import java.time.Duration;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
 /// One session with an ensemble. Its thread connects, reads replies, and reconnects until the session ends.
@@ -40,10 +30,13 @@ final class Session {
 
         /// The server serves only authenticated clients, and is about to close the connection.
         default void onLoginRequired() {}
-    }
 
-    /// How long {@link #close} waits for the reply; without it the session expires by itself.
-    private static final long CLOSE_TIMEOUT_MILLIS = 5000;
+        /// Whether the listener outlasts failed attempts. If not, each server gets its full share of the session
+        /// timeout for the first handshake.
+        default boolean retriesCalls() {
+            return false;
+        }
+    }
 
     /// The interval to check for the end of the writer, which ends soon after the connection was closed.
     private static final Duration MAX_WRITE = Duration.ofSeconds(1);
@@ -73,10 +66,14 @@ final class Session {
     /// Whether the event for the current connection has been queued for the listener.
     private boolean announced;
 
+    private volatile boolean retriesClose;
+
     // Written by the session's thread only.
     private volatile SessionId id = SessionId.NONE;
     private volatile int timeoutMillis;
     private volatile long handshakeNanos;
+    private volatile long disconnectedNanos;
+    private boolean readOnly;
     private byte[] password = new byte[16];
     private long lastHeardNanos = System.nanoTime();
 
@@ -98,6 +95,16 @@ final class Session {
 
     SessionId id() {
         return id;
+    }
+
+    /// Whether the servers have opened this session.
+    boolean exists() {
+        return id.value() != SessionId.NONE.value();
+    }
+
+    /// When the last connection was lost.
+    long disconnectedNanos() {
+        return disconnectedNanos;
     }
 
     int timeoutMillis() {
@@ -144,26 +151,31 @@ final class Session {
     void reconnect() {
         FramedConnection open = connection;
         if (open != null) {
-            // Closing a TLS connection waits for a blocked write.
-            Daemons.start("client-reconnect", open::close);
+            open.close();
         }
     }
 
-    /// Closes the session on the server, if there is a connection, and then locally.
+    /// The session may own znodes that others wait for, so {@link #close} is to outlast a brief outage.
+    void retryClose() {
+        retriesClose = true;
+    }
+
+    /// Closes the session on the servers, if they answer within five seconds, and then locally.
     void close() {
-        closing.countDown();
-        if (state.isConnected()) {
-            Call goodbye = Call.of(new Request.Bare(OpCode.CLOSE_SESSION), null);
-            calls.add(goodbye);
-            try {
-                goodbye.answer().get(CLOSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
-            } catch (InterruptedException ignored) {
-                Thread.currentThread().interrupt();
-            } catch (ExecutionException | TimeoutException | CancellationException ignored) {
-                // The session expires after its timeout.
+        try {
+            if (retriesClose) {
+                new SessionCloser(this).retryBriefly();
+            } else {
+                new SessionCloser(this).tryOnce();
             }
+        } catch (InterruptedException ignored) {
+            Thread.currentThread().interrupt();
         }
         closed();
+    }
+
+    void stopReconnecting() {
+        closing.countDown();
     }
 
     /// Ends the session locally. On the server it expires after its timeout, unless it was closed there before.
@@ -200,8 +212,14 @@ final class Session {
 
     private void run() {
         try {
+            Connector connector = new Connector(this, servers, dialer, listener);
             while (isOpen()) {
-                connectAndRun(servers.next());
+                ServerAddress next = servers.next();
+                try (FramedConnection opened = connector.connect(next)) {
+                    if (opened != null && established(opened, next)) {
+                        runConnection(opened, next);
+                    }
+                }
             }
             closed();
         } catch (RuntimeException e) {
@@ -211,30 +229,16 @@ final class Session {
         }
     }
 
-    private void connectAndRun(ServerAddress next) {
-        try (FramedConnection opened = FramedConnection.open(next, connectTimeoutMillis(), settings, dialer)) {
-            if (handshake(opened, next)) {
-                servers.answered();
-                runConnection(opened, next);
-            }
-        } catch (IOException | MalformedException e) {
-            failed(next, e);
-        }
-    }
-
-    private boolean isOpen() {
+    boolean isOpen() {
         return closing.getCount() > 0;
     }
 
-    private int connectTimeoutMillis() {
-        return Math.max(1, settings.sessionTimeoutMillis() / servers.all().size());
-    }
-
     /// @return whether the session continues over this connection
-    private boolean handshake(FramedConnection opened, ServerAddress with) throws IOException {
+    boolean handshake(FramedConnection opened, ServerAddress with) throws IOException {
         Zxid lastZxid = new Zxid(replies.lastZxid());
-        var request = new ConnectRequest(
-                0, lastZxid, settings.sessionTimeoutMillis(), id, password, true, settings.readOnlyAllowed());
+        // A server grants the timeout anew. Leases go by the first, so do not ask for another one.
+        int wantedMillis = exists() ? timeoutMillis : settings.sessionTimeoutMillis();
+        var request = new ConnectRequest(0, lastZxid, wantedMillis, id, password, true, settings.readOnlyAllowed());
         JuteWriter out = new JuteWriter();
         int begin = out.beginBuffer();
         ClientCodec.writeConnectRequest(request, out);
@@ -249,7 +253,8 @@ final class Session {
         timeoutMillis = response.timeoutMillis();
         opened.readTimeout(Math.max(1, timeoutMillis / 3 * 2));
         lastHeardNanos = System.nanoTime();
-        if (!response.readOnly()) {
+        readOnly = response.readOnly();
+        if (!readOnly) {
             // The session of a read-only server is not known to other servers.
             id = response.session();
             password = response.password();
@@ -259,10 +264,10 @@ final class Session {
             refused();
             return false;
         }
-        return established(opened, with, response.readOnly());
+        return true;
     }
 
-    private boolean established(FramedConnection opened, ServerAddress with, boolean readOnly) {
+    private boolean established(FramedConnection opened, ServerAddress with) {
         ConnectionState now = readOnly ? ConnectionState.CONNECTEDREADONLY : ConnectionState.CONNECTED;
         lock.lock();
         try {
@@ -304,7 +309,7 @@ final class Session {
                 replies.onFrame(frame);
             }
         } catch (IOException | MalformedException e) {
-            why = reason(e);
+            why = Connector.reason(e);
         }
         opened.close();
         search.interrupt();
@@ -313,7 +318,7 @@ final class Session {
         join(writer);
         disconnected(with + " " + why);
         if (System.nanoTime() - begun < SHORT_NANOS) {
-            pause(servers.pauseNanos());
+            pause();
         }
     }
 
@@ -330,6 +335,7 @@ final class Session {
     }
 
     private void disconnected(String why) {
+        disconnectedNanos = System.nanoTime();
         boolean goesOn;
         lock.lock();
         try {
@@ -349,39 +355,21 @@ final class Session {
         calls.disconnected(why);
     }
 
-    /// A server could not be reached. After a round through all servers, waiting calls fail, and the client pauses.
-    private void failed(ServerAddress at, Exception cause) {
-        Failure failure = cause instanceof SaslException ? Failure.AUTH_FAILED : Failure.CONNECTION_LOSS;
-        listener.onFailure(
-                RequestException.of(failure, null, at + ": " + reason(cause)).causedBy(cause));
-        boolean known = !id.equals(SessionId.NONE);
-        // A third more than the timeout: by then the ensemble has expired the session.
-        long leftNanos = lastHeardNanos + TimeUnit.MILLISECONDS.toNanos(timeoutMillis) / 3 * 4 - System.nanoTime();
-        if (known && leftNanos <= 0) {
-            end(ConnectionState.EXPIRED, Failure.SESSION_EXPIRED, "no server for " + timeoutMillis / 3 * 4 + " ms");
-            return;
-        }
-        if (servers.failed(
-                at, reason(cause), cause instanceof ConnectException || cause instanceof UnknownHostException)) {
-            calls.failWaiting(servers.unanswered());
-            pause(known ? Math.min(leftNanos, servers.pauseNanos()) : servers.pauseNanos());
+    /// After a third more than the timeout, the ensemble has expired the session.
+    void expireIfOverdue() {
+        long limitMillis = timeoutMillis / 3 * 4L;
+        if (exists() && System.nanoTime() - lastHeardNanos >= TimeUnit.MILLISECONDS.toNanos(limitMillis)) {
+            end(ConnectionState.EXPIRED, Failure.SESSION_EXPIRED, "no server for " + limitMillis + " ms");
         }
     }
 
-    private void pause(long nanos) {
+    /// Between two rounds of attempts. It takes no more of a lease than an attempt does.
+    void pause() {
+        long nanos = servers.pauseNanos(exists() ? timeoutMillis / 12 : Long.MAX_VALUE);
         try {
             boolean unused = closing.await(nanos, TimeUnit.NANOSECONDS);
         } catch (InterruptedException ignored) {
             // This thread is never interrupted on purpose, and a shorter pause does no harm.
         }
-    }
-
-    private static String reason(Exception e) {
-        return switch (e) {
-            case EOFException ignored -> "closed the connection";
-            case SocketTimeoutException ignored -> "did not answer in time";
-            case UnknownHostException ignored -> "unknown host";
-            default -> e.getMessage() == null ? e.toString() : e.getMessage();
-        };
     }
 }

@@ -3,6 +3,8 @@ package io.quorate.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.harness.Eventually;
+import java.net.InetAddress;
 import java.util.List;
 import javax.naming.Context;
 import org.junit.jupiter.api.AfterEach;
@@ -61,11 +63,12 @@ class ServiceNameTest {
     void aClientThatConnectsAgainLooksUpTheServersAgain() {
         dns.put(NAME, ONE);
         ServiceName service = new ServiceName(NAME);
-        ServerSelector servers = new ServerSelector(service.servers(), new ServiceRefresh(service, 0));
+        ServerSelector servers =
+                new ServerSelector(service.servers(), new ServiceRefresh(service, 0), InetAddress::getAllByName);
         assertThat(servers.next()).isEqualTo(ONE);
 
         dns.put(NAME, TWO);
-        assertThat(servers.next()).isEqualTo(TWO);
+        Eventually.holds("the new server is next", () -> servers.next().equals(TWO));
         assertThat(servers.all()).isEqualTo(List.of(TWO));
 
         dns.remove(NAME);
@@ -76,7 +79,8 @@ class ServiceNameTest {
     void itDoesNotAskDnsEachTime() {
         dns.put(NAME, ONE);
         ServiceName service = new ServiceName(NAME);
-        ServerSelector servers = new ServerSelector(service.servers(), new ServiceRefresh(service, Long.MAX_VALUE));
+        ServerSelector servers = new ServerSelector(
+                service.servers(), new ServiceRefresh(service, Long.MAX_VALUE), InetAddress::getAllByName);
         dns.put(NAME, TWO);
         assertThat(servers.next()).isEqualTo(ONE);
     }

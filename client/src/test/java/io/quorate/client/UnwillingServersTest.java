@@ -28,6 +28,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Servers that are not there, not willing, or not sane: played by sockets that a test holds by hand.
@@ -158,6 +160,46 @@ final class UnwillingServersTest {
 
             assertThat(nextState()).isEqualTo(WatchEvent.State.DISCONNECTED);
             assertThat(nextState()).isEqualTo(WatchEvent.State.EXPIRED);
+        }
+    }
+
+    /// As behind a load balancer. An hour was requested, so only the granted timeout can end the silent attempt.
+    @Test
+    void aSilentHandshakeIsRepeatedWithTheGrantedTimeout() throws Exception {
+        listener.setSoTimeout(60_000);
+        try (var _ = open("127.0.0.1:" + listener.getLocalPort(), 3_600_000)) {
+            try (Socket connection = listener.accept()) {
+                grantSession(connection, 6000);
+            }
+            try (Socket _ = listener.accept();
+                    Socket next = listener.accept()) {
+                ConnectRequest again = ClientCodec.readConnectRequest(frame(next));
+                assertThat(again.session()).isEqualTo(SESSION);
+                assertThat(again.timeoutMillis()).isEqualTo(6000);
+            }
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void anAddressThatAcceptsAndClosesDoesNotHideTheOthersOfItsName() throws Exception {
+        InetAddress[] addresses = {listener.getInetAddress(), InetAddress.ofLiteral("127.0.0.2")};
+        ClientSettings settings = ClientSettings.of(ConnectString.parse("zk:" + listener.getLocalPort()));
+        ServerSelector servers = new ServerSelector(settings.servers().servers(), null, _ -> addresses);
+        HostAddresses host = servers.addressesOf(servers.next());
+        assertThat(host.resolve()).hasSize(2);
+        host.prefer(addresses[0]);
+        Session session = new Session(settings, servers, null, new EventDispatcher(Chroot.NONE, events::add));
+        try (ServerSocket healthy = new ServerSocket(listener.getLocalPort(), 10, addresses[1])) {
+            healthy.setSoTimeout(60_000);
+            session.start();
+            listener.accept().close();
+            try (Socket connection = healthy.accept()) {
+                grantSession(connection, 60_000);
+                assertThat(nextState()).isEqualTo(WatchEvent.State.SYNC_CONNECTED);
+            }
+        } finally {
+            session.close();
         }
     }
 

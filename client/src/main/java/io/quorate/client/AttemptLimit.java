@@ -4,10 +4,10 @@ import java.util.concurrent.TimeUnit;
 
 /// How long one attempt to connect may take, with TLS, handshake and SASL.
 ///
-/// A holder that leaves a silent server has a third of the session timeout to reach another one. So attempts are short
-/// at first: in that time, one begins for each address, and at least four, as a load balancer may pick the silent
-/// server
-/// again. The limit grows with the time spent on attempts that timed out, so a slow server is reached too.
+/// A holder that leaves a silent server has a third of the session timeout to reach another one. So
+/// attempts are short at first: in that time, one begins for each address, and at least four, as a
+/// load balancer may pick the silent server again. The limit grows with the time spent on attempts
+/// that timed out, so a slow server is reached too.
 final class AttemptLimit {
     /// Long enough for the first TLS handshake and Kerberos ticket of a JVM. No lease is at stake.
     private static final long NEW_SESSION_NANOS = TimeUnit.SECONDS.toNanos(5);

@@ -3,8 +3,8 @@ package io.quorate.client;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// An immutable snapshot of a {@link Coordinator}'s connection, for health checks and metrics. The counters begin at
-/// the start of the coordinator.
+/// An immutable snapshot of a {@link Coordinator}'s connection, for health checks and metrics. The
+/// counters begin at the start of the coordinator.
 public final class ConnectionStatus {
     private final ConnectionState state;
     private final boolean silent;
@@ -31,13 +31,14 @@ public final class ConnectionStatus {
         this.failures = failures;
     }
 
-    /// `CONNECTING`, `CONNECTED`, `AUTH_FAILED` or `CLOSED`. Only `CLOSED` is final: a coordinator replaces an expired
-    /// session, and after `AUTH_FAILED` it retries until a server accepts it.
+    /// `CONNECTING`, `CONNECTED`, `AUTH_FAILED` or `CLOSED`. Only `CLOSED` is final: a coordinator
+    /// replaces an expired session, and after `AUTH_FAILED` it retries until a server accepts it.
     public ConnectionState state() {
         return state;
     }
 
-    /// Whether the state is `CONNECTED`, and the server has not been silent for a sixth of the session timeout.
+    /// Whether the state is `CONNECTED`, and the server has not been silent for a sixth of the
+    /// session timeout.
     public boolean isConnected() {
         return state.isConnected() && !silent;
     }
@@ -47,7 +48,8 @@ public final class ConnectionStatus {
         return Optional.ofNullable(server);
     }
 
-    /// The last of the {@link #failures}, also after recovery. An error of the network, TLS or SASL is its cause.
+    /// The last of the {@link #failures}, also after recovery. An error of the network, TLS or SASL
+    /// is its cause.
     public Optional<RequestException> lastFailure() {
         return Optional.ofNullable(lastFailure);
     }
@@ -62,8 +64,8 @@ public final class ConnectionStatus {
         return expiredSessions;
     }
 
-    /// The number of failed connections, logins and sessions, of calls that an ACL has denied, and of errors in the
-    /// background, such as a registration that cannot be restored.
+    /// The number of failed connections, logins and sessions, of calls that an ACL has denied, and
+    /// of errors in the background, such as a registration that cannot be restored.
     public long failures() {
         return failures;
     }

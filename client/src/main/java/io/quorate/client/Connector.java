@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
-/// Connects a session to a server: tries each address of its name, each for a limited time. Attempts never overlap, as
-/// each handshake moves the session. Used by the session's thread only.
+/// Connects a session to a server: tries each address of its name, each for a limited time.
+/// Attempts never overlap, as each handshake moves the session. Used by the session's thread only.
 final class Connector {
     private static final long NO_LIMIT_NANOS = TimeUnit.DAYS.toNanos(365);
 

@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -74,6 +76,28 @@ public final class Coordinator implements AutoCloseable {
         return new Registry(calls, calls.outward(path));
     }
 
+    /// Follows the data of one znode; the value is empty while there is no such znode. Needs
+    /// ZooKeeper 3.6 or later.
+    ///
+    /// @throws RequestException if the znode may not be read, or if no server answers within the
+    ///     request timeout
+    public View<Optional<ZnodeValue>> watch(String path) throws InterruptedException {
+        return View.ofZnode(calls, path);
+    }
+
+    /// Follows a znode and all below it, by their paths; the map is empty while there is no such
+    /// znode. Needs ZooKeeper 3.6 or later.
+    ///
+    /// The changes of a multi appear together, unless the subtree changes constantly. Znodes below
+    /// `path` that may not be read are left out. The view is stale while the subtree has more than
+    /// 100,000 znodes or 64 MiB.
+    ///
+    /// @throws RequestException if the subtree is that large already, if `path` may not be read, or
+    ///     if it is not read within the request timeout
+    public View<SortedMap<String, ZnodeValue>> watchTree(String path) throws InterruptedException {
+        return View.ofTree(calls, path);
+    }
+
     private String below(String path) {
         if (path.equals("/")) {
             throw new IllegalArgumentException("/ cannot be a lock or an election; name a znode below it");
@@ -86,8 +110,9 @@ public final class Coordinator implements AutoCloseable {
         return calls.runner.status.published.get();
     }
 
-    /// Calls `listener` with the current status, and again when it changes, up to `CLOSED`. The calls are made on
-    /// another thread, one at a time. A slow listener skips changes, but always gets the last one.
+    /// Calls `listener` with the current status, and again when it changes, up to `CLOSED`. The
+    /// calls are made on another thread, one at a time. A slow listener skips changes, but always
+    /// gets the last one.
     public void onStatusChange(Consumer<? super ConnectionStatus> listener) {
         calls.runner.status.published.subscribe(calls.callbacks, Objects.requireNonNull(listener, "listener"));
     }
@@ -99,7 +124,8 @@ public final class Coordinator implements AutoCloseable {
         return session.state().isFinal() ? 0 : session.id().value();
     }
 
-    /// The timeout that the servers have granted; while a session is being opened, the requested one.
+    /// The timeout that the servers have granted; while a session is being opened, the requested
+    /// one.
     public Duration sessionTimeout() {
         return Duration.ofMillis(calls.runner.session().timeoutMillis());
     }
@@ -163,15 +189,15 @@ public final class Coordinator implements AutoCloseable {
             return this;
         }
 
-        /// Whether connections, failures and lost leases are logged to the `System.Logger` `io.quorate.client`. By
-        /// default they are.
+        /// Whether connections, failures and lost leases are logged to the `System.Logger`
+        /// `io.quorate.client`. By default they are.
         public Builder logging(boolean enabled) {
             logging = enabled;
             return this;
         }
 
-        /// Returns at once, and connects in the background for as long as it takes. Until then, calls wait as in
-        /// any outage, and {@link Coordinator#status} says why.
+        /// Returns at once, and connects in the background for as long as it takes. Until then,
+        /// calls wait as in any outage, and {@link Coordinator#status} says why.
         public Coordinator start() {
             RecipeRunner runner = new RecipeRunner(settings, credentials, acl, new CoordinatorLog(logging));
             runner.start();
@@ -180,7 +206,8 @@ public final class Coordinator implements AutoCloseable {
 
         /// Waits for the first session.
         ///
-        /// @throws RequestException if no server answers in time, or if the credentials are rejected or missing
+        /// @throws RequestException if no server answers in time, or if the credentials are
+        ///     rejected or missing
         public Coordinator connect() throws InterruptedException {
             Coordinator coordinator = start();
             try {

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// The log of one coordinator, with a limited rate. Thread-safe, and safe under the runner's lock: an appender may
-/// block, so another thread writes the lines.
+/// The log of one coordinator, with a limited rate. Thread-safe, and safe under the runner's lock:
+/// an appender may block, so another thread writes the lines.
 final class CoordinatorLog {
     /// Each has its own limit, so that one cannot hide another.
     enum Topic {

@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.recipe.LockKind;
+import io.quorate.recipe.Mirror;
 import io.quorate.recipe.QueueNames;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -49,7 +50,7 @@ public final class Election {
     ///
     /// @throws RequestException if no server answers within the request timeout
     public View<Optional<String>> observe() throws InterruptedException {
-        return View.open(calls, path, false, Election::candidate, Election::leader);
+        return View.open(calls, path, Mirror.Scope.CHILDREN, Election::candidate, Election::leader);
     }
 
     private static @Nullable Candidate candidate(String name, byte @Nullable [] data) {

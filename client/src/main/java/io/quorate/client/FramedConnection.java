@@ -126,7 +126,8 @@ final class FramedConnection implements AutoCloseable {
         return new String(in.readNBytes(MAX_WORD_BYTES), StandardCharsets.US_ASCII).strip();
     }
 
-    /// Also ends blocked reads and writes. It bypasses TLS, whose orderly close would wait for a silent server.
+    /// Also ends blocked reads and writes. It bypasses TLS, whose orderly close would wait for a
+    /// silent server.
     @Override
     public void close() {
         try {

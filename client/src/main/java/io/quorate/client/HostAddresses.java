@@ -14,8 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// The addresses of one host name, in the order in which to try them: at random at first, which spreads clients, and
-/// then the least recently tried. One IP version comes first, so that `ip` ACLs see the same client. Thread-safe.
+/// The addresses of one host name, in the order in which to try them: at random at first, which
+/// spreads clients, and then the least recently tried. One IP version comes first, so that `ip`
+/// ACLs see the same client. Thread-safe.
 final class HostAddresses {
     interface Resolver {
         /// Never empty, and with the preferred IP version first.
@@ -43,7 +44,8 @@ final class HostAddresses {
         return update(resolver.resolve(host));
     }
 
-    /// For a session that must not die of DNS: if the lookup fails or is slow, this returns the last addresses.
+    /// For a session that must not die of DNS: if the lookup fails or is slow, this returns the
+    /// last addresses.
     List<InetAddress> resolveWithin(long nanos) throws IOException {
         List<InetAddress> last = sorted();
         try {

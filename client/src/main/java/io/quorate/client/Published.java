@@ -5,8 +5,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/// A value with listeners. Each listener is called on a callback thread, one call at a time; a slow one skips values,
-/// but gets the last. One thread at a time sets the value, and never blocks.
+/// A value with listeners. Each listener is called on a callback thread, one call at a time; a slow
+/// one skips values, but gets the last. One thread at a time sets the value, and never blocks.
 final class Published<T> {
     private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
     private volatile T value;

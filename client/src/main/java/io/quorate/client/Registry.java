@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.recipe.Mirror;
 import io.quorate.recipe.Presence;
 import java.util.List;
 
@@ -41,7 +42,8 @@ public final class Registry {
     ///
     /// @throws RequestException if no server answers within the request timeout
     public View<List<ServiceInstance>> watch(String service) throws InterruptedException {
-        return View.open(calls, child(path, service), true, InstanceJson::read, instances -> instances);
+        return View.open(
+                calls, child(path, service), Mirror.Scope.INSTANCES, InstanceJson::read, instances -> instances);
     }
 
     private static String child(String parent, String name) {

@@ -16,7 +16,8 @@ final class ServiceRefresh {
 
     private static final long DEFAULT_INTERVAL_SECONDS = 60;
 
-    /// A lease may depend on this connection. The result of a slower lookup is used for a later attempt.
+    /// A lease may depend on this connection. The result of a slower lookup is used for a later
+    /// attempt.
     private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final ServiceName service;

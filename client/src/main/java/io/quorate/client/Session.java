@@ -25,14 +25,15 @@ final class Session {
         /// A watch has fired. The path is that of the servers, with the chroot.
         void onNotification(ServerMessage.Notification notification);
 
-        /// An attempt to connect, a connection or the session has failed. Called before the change of the state.
+        /// An attempt to connect, a connection or the session has failed. Called before the change
+        /// of the state.
         default void onFailure(RequestException failure) {}
 
         /// The server serves only authenticated clients, and is about to close the connection.
         default void onLoginRequired() {}
 
-        /// Whether the listener outlasts failed attempts. If not, each server gets its full share of the session
-        /// timeout for the first handshake.
+        /// Whether the listener outlasts failed attempts. If not, each server gets its full share
+        /// of the session timeout for the first handshake.
         default boolean retriesCalls() {
             return false;
         }
@@ -155,7 +156,8 @@ final class Session {
         }
     }
 
-    /// The session may own znodes that others wait for, so {@link #close} is to outlast a brief outage.
+    /// The session may own znodes that others wait for, so {@link #close} is to outlast a brief
+    /// outage.
     void retryClose() {
         retriesClose = true;
     }

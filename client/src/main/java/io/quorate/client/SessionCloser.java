@@ -6,11 +6,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Closes a session on the servers. If that fails, its locks and registrations remain for a whole session timeout.
+/// Closes a session on the servers. If that fails, its locks and registrations remain for a whole
+/// session timeout.
 final class SessionCloser {
     private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /// Covers an election or a move to another server. A longer outage must not delay the end of a process.
+    /// Covers an election or a move to another server. A longer outage must not delay the end of a
+    /// process.
     private static final long BRIEF_OUTAGE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);

@@ -3,7 +3,8 @@ package io.quorate.client;
 import io.quorate.client.CoordinatorLog.Topic;
 import org.jspecify.annotations.Nullable;
 
-/// Turns what happens to a coordinator's sessions into its status and its log. Guarded by the runner's lock.
+/// Turns what happens to a coordinator's sessions into its status and its log. Guarded by the
+/// runner's lock.
 final class StatusTracker {
     /// Can be read without the lock.
     final Published<ConnectionStatus> published;

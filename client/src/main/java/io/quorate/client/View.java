@@ -1,8 +1,13 @@
 package io.quorate.client;
 
 import io.quorate.recipe.Mirror;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -24,11 +29,38 @@ public final class View<T> implements AutoCloseable {
         this.state = new Published<>(new State<>(empty, true));
     }
 
+    /// @param path without the chroot
+    static View<Optional<ZnodeValue>> ofZnode(RecipeCalls calls, String path) throws InterruptedException {
+        return open(
+                calls,
+                calls.outward(path),
+                Mirror.Scope.ZNODE,
+                (name, data) -> new ZnodeValue(data),
+                found -> found.stream().findFirst());
+    }
+
+    /// @param path without the chroot
+    static View<SortedMap<String, ZnodeValue>> ofTree(RecipeCalls calls, String path) throws InterruptedException {
+        String prefix = path.equals("/") ? path : path + "/";
+        return open(
+                calls,
+                calls.outward(path),
+                Mirror.Scope.TREE,
+                (name, data) -> Map.entry(name.isEmpty() ? path : prefix + name, new ZnodeValue(data)),
+                View::toMap);
+    }
+
+    private static SortedMap<String, ZnodeValue> toMap(List<Map.Entry<String, ZnodeValue>> znodes) {
+        SortedMap<String, ZnodeValue> map = new TreeMap<>();
+        znodes.forEach(znode -> map.put(znode.getKey(), znode.getValue()));
+        return Collections.unmodifiableSortedMap(map);
+    }
+
     /// Waits for the first value.
     static <C, T> View<T> open(
             RecipeCalls calls,
             String path,
-            boolean bridgesOutages,
+            Mirror.Scope scope,
             BiFunction<String, byte @Nullable [], @Nullable C> decoder,
             Function<List<C>, T> valueOf)
             throws InterruptedException {
@@ -40,11 +72,11 @@ public final class View<T> implements AutoCloseable {
             }
 
             @Override
-            public void onChange(List<C> children, boolean stale) {
-                view.state.set(new State<>(valueOf.apply(children), stale));
+            public void onChange(List<C> znodes, boolean stale) {
+                view.state.set(new State<>(valueOf.apply(znodes), stale));
             }
         };
-        Mirror<C> mirror = calls.start(recipes -> recipes.mirror(path, bridgesOutages, listener));
+        Mirror<C> mirror = calls.start(recipes -> recipes.mirror(path, scope, listener));
         view.leave = mirror::cancel;
         calls.await(mirror, path);
         return view;
@@ -55,8 +87,9 @@ public final class View<T> implements AutoCloseable {
         return state.get().value();
     }
 
-    /// Whether the value may be out of date: there is no connection, the server has been silent for a sixth of the
-    /// session timeout, the view is catching up after a reconnect, or it is closed.
+    /// Whether the value may be out of date: there is no connection, the server has been silent for
+    /// a sixth of the session timeout, the view is catching up after a reconnect, it cannot be
+    /// read, or it is closed.
     public boolean isStale() {
         return state.get().stale();
     }

@@ -18,6 +18,7 @@ final class Link {
     final SessionClock clock;
     final List<Acl> acl;
     final String chroot;
+    final ReadWindow reads = new ReadWindow();
 
     /// All that have not finished, in the order of their start.
     final Set<Recipe<?>> recipes = new LinkedHashSet<>();
@@ -98,7 +99,7 @@ final class Link {
         }
     }
 
-    /// Passes `recipe` the events of this znode and of its children.
+    /// Passes `recipe` the events of this znode; a mirror also gets those below it.
     void route(String path, Recipe<?> recipe) {
         List<Recipe<?>> routed = watchers.computeIfAbsent(path, ignored -> new ArrayList<>(1));
         if (!routed.contains(recipe)) {

@@ -2,43 +2,72 @@ package io.quorate.recipe;
 
 import io.quorate.model.ErrorCode;
 import io.quorate.model.EventType;
+import io.quorate.model.ZnodePath;
+import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
-import java.util.Iterator;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps a copy of the children of a znode. One persistent watch reports which have changed, and only those are
-/// read, in rounds; the copy is published after each round. The result is there after the first complete copy.
+/// Keeps a copy of a znode, of its children or of its subtree. One persistent watch reports which
+/// znodes have changed, and only those are read, in rounds; the copy is published after each round.
+/// The result is there after the first.
 ///
-/// @param <T> a decoded child
+/// The name of a znode is its path below the top, and that of the top is empty.
+///
+/// @param <T> a decoded znode
 public final class Mirror<T> extends Recipe<Void> {
-    /// @param <T> a decoded child
+    /// The znodes to copy.
+    public enum Scope {
+        ZNODE,
+        CHILDREN,
+        /// The children, but an empty list is withheld for one session timeout after a reconnect.
+        /// An outage that has disconnected this client may have ended the sessions of all
+        /// instances, which then come back.
+        INSTANCES,
+        TREE
+    }
+
+    /// @param <T> a decoded znode
     public interface Listener<T> {
-        /// Null leaves the child out.
+        /// Null leaves the znode out.
         @Nullable
         T decode(String name, byte @Nullable [] data);
 
         /// Called when one of the two has changed. It must not call the recipes.
         ///
-        /// @param children in the order of their names
-        void onChange(List<T> children, boolean stale);
+        /// @param znodes in the order of their names
+        void onChange(List<T> znodes, boolean stale);
     }
 
-    /// Bounds the requests in flight.
-    private static final int MAX_READS_PER_ROUND = 4096;
+    private record Read(String name, boolean lists) {}
+
+    private static final String TOP = "";
+
+    /// A tree is published when no known change is unread, as it then shows no part of a multi
+    /// alone. Under constant change, it is published after this many rounds.
+    private static final int MAX_UNPUBLISHED_ROUNDS = 4;
 
     /// Each round copies the list. So the next round waits, by the size of the list, and takes more changes.
     private static final long ROUND_NANOS_PER_CHILD = TimeUnit.MICROSECONDS.toNanos(25);
 
     private static final long MAX_ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    private final boolean bridgesOutages;
+    private final Scope scope;
     private final Listener<T> listener;
 
-    private final SortedChildren<T> children = new SortedChildren<>();
+    private final ZnodeCopy<T> copy = new ZnodeCopy<>();
+
+    /// The reads of this round that are not sent yet.
+    private final Deque<Read> round = new ArrayDeque<>();
+
     private final Set<String> unread = new LinkedHashSet<>();
     private final Set<String> deleted = new LinkedHashSet<>();
 
@@ -49,12 +78,8 @@ public final class Mirror<T> extends Recipe<Void> {
     private boolean watchSent;
     private boolean listed;
 
-    /// Whether all children have been read since the last connection began.
-    private boolean complete;
-
-    /// Lets the copy become complete although children keep changing.
-    private int readsUntilComplete;
-
+    private int unpublishedRounds;
+    private boolean awaitsAclCheck;
     private boolean leaving;
     private long bridgeUntilNanos;
     private long nextRoundNanos;
@@ -63,11 +88,9 @@ public final class Mirror<T> extends Recipe<Void> {
     private List<T> published = List.of();
     private boolean publishedStale = true;
 
-    /// @param bridgesOutages whether an empty list is withheld for one session timeout after a reconnect. An outage
-    ///     that has disconnected this client may have ended the sessions of all children, which then come back.
-    Mirror(Link link, String path, boolean bridgesOutages, Listener<T> listener) {
+    Mirror(Link link, String path, Scope scope, Listener<T> listener) {
         super(link, path);
-        this.bridgesOutages = bridgesOutages;
+        this.scope = scope;
         this.listener = listener;
         this.bridgeUntilNanos = link.now();
         this.nextRoundNanos = bridgeUntilNanos;
@@ -83,7 +106,7 @@ public final class Mirror<T> extends Recipe<Void> {
     public void cancel() {
         leaving = true;
         link.unroute(path, this);
-        children.clear();
+        copy.clear();
         publish(published, true);
         if (!watchSent) {
             finish();
@@ -102,17 +125,31 @@ public final class Mirror<T> extends Recipe<Void> {
             removeWatch();
         } else if (!listed) {
             list();
+        } else if (!round.isEmpty()) {
+            link.reads.enqueue(this);
         } else {
             endRound();
-            if (!unread.isEmpty() || !deleted.isEmpty()) {
+            if (hasChanges()) {
                 beginRoundWhenDue();
             }
         }
     }
 
+    private boolean hasChanges() {
+        return !unread.isEmpty() || !deleted.isEmpty();
+    }
+
+    private boolean copiesTop() {
+        return scope == Scope.ZNODE || scope == Scope.TREE;
+    }
+
+    private String pathOf(String name) {
+        return name.isEmpty() ? path : ZnodePath.child(path, name);
+    }
+
     private void beginRoundWhenDue() {
         long waitNanos = nextRoundNanos - link.now();
-        if (waitNanos <= 0 || !complete) {
+        if (waitNanos <= 0) {
             nextRoundNanos = link.now() + Math.min(MAX_ROUND_NANOS, published.size() * ROUND_NANOS_PER_CHILD);
             beginRound();
         } else if (!awaitsNextRound) {
@@ -126,33 +163,49 @@ public final class Mirror<T> extends Recipe<Void> {
 
     private void list() {
         listed = true;
-        complete = false;
         watchSent = true;
         deleting.clear();
-        send(Requests.watchSubtree(path), this::requireOk);
-        send(Requests.sync(path), this::requireOk);
-        send(Requests.getChildren(path), reply -> {
-            List<String> names = Requests.children(reply);
-            if (names == null) {
-                requireOk(reply);
-                return;
-            }
+        round.clear();
+        copy.restart();
+        send(watch(), reply -> {
+            // The reads that follow cover these, and the events may have had a gap.
             unread.clear();
-            unread.addAll(names);
             deleted.clear();
-            children.retainAll(unread);
-            readsUntilComplete = unread.size();
+            requireOk(reply);
         });
+        send(Requests.sync(path), this::requireOk);
+        round.add(new Read(TOP, !copiesTop()));
+        link.reads.enqueue(this);
+    }
+
+    /// All mirrors of a path share one watch, as ZooKeeper before 3.9 keeps only one for a path and
+    /// a session.
+    private Request watch() {
+        return Requests.addWatch(path, isWatched(true));
+    }
+
+    private boolean isWatched(boolean withSubtree) {
+        return link.routedTo(path).stream()
+                .anyMatch(other -> other instanceof Mirror<?> mirror && !(withSubtree && mirror.scope == Scope.ZNODE));
+    }
+
+    /// Another recipe has set a one-time watch on this path, which replaces ours in ZooKeeper
+    /// before 3.9.
+    void restoreWatch() {
+        if (listed) {
+            send(watch(), this::requireOk);
+        }
     }
 
     private void endRound() {
-        deleting.forEach(children::remove);
+        deleting.forEach(copy::remove);
         deleting.clear();
-        complete |= readsUntilComplete <= 0 || unread.isEmpty();
-        if (!complete) {
+        checkAclsLater();
+        if (scope == Scope.TREE && hasChanges() && unpublishedRounds < MAX_UNPUBLISHED_ROUNDS) {
             return;
         }
-        List<T> current = children.values();
+        unpublishedRounds = 0;
+        List<T> current = copy.values();
         if (current.isEmpty() && !published.isEmpty() && bridgeUntilNanos - link.now() > 0) {
             publish(published, true);
         } else {
@@ -161,57 +214,125 @@ public final class Mirror<T> extends Recipe<Void> {
         result.complete(null);
     }
 
+    /// Servers report neither a change of an ACL, nor changes of a znode that the client may not
+    /// read.
+    private void checkAclsLater() {
+        if (awaitsAclCheck || (copy.denied.isEmpty() && !copiesTop())) {
+            return;
+        }
+        awaitsAclCheck = true;
+        link.environment.schedule(link.clock.timeoutNanos(), () -> {
+            awaitsAclCheck = false;
+            unread.addAll(copy.denied);
+            if (copiesTop()) {
+                unread.add(TOP);
+            }
+            step();
+        });
+    }
+
     private void beginRound() {
+        unpublishedRounds++;
         deleting.addAll(deleted);
         deleted.clear();
-        if (unread.isEmpty() && !deleting.isEmpty()) {
+        if (unread.isEmpty()) {
             send(Requests.exists(path), reply -> listed &= !reply.isTemporary());
         }
-        Iterator<String> names = unread.iterator();
-        for (int i = 0; i < MAX_READS_PER_ROUND && names.hasNext(); i++) {
-            String name = names.next();
-            names.remove();
-            readsUntilComplete = Math.max(0, readsUntilComplete - 1);
-            send(Requests.getData(path + "/" + name), reply -> onChild(name, reply));
-        }
+        unread.forEach(name -> round.add(new Read(name, false)));
+        unread.clear();
+        link.reads.enqueue(this);
     }
 
-    private void onChild(String name, Reply reply) {
-        if (leaving) {
-            return;
+    /// @return whether a read was sent
+    boolean readNext() {
+        if (leaving || !listed || !link.connected || round.isEmpty()) {
+            return false;
         }
-        if (!reply.isOk() && !reply.is(ErrorCode.NO_NODE) && !reply.is(ErrorCode.NO_AUTH)) {
+        Read read = round.remove();
+        String znode = pathOf(read.name());
+        long sentNanos = link.now();
+        send(read.lists() ? Requests.getChildren(znode) : Requests.getData(znode), reply -> {
+            if (listed && !leaving) {
+                onRead(read.name(), reply);
+            }
+            link.reads.onReply(this, reply, link.now() - sentNanos < link.clock.heartbeatNanos() / 2);
+        });
+        return true;
+    }
+
+    private void onRead(String name, Reply reply) {
+        if (reply.body() instanceof Response.Data found) {
+            onData(name, found);
+        } else if (reply.body() instanceof Response.Names(List<String> names)) {
+            for (String child : names) {
+                String below = name.isEmpty() ? child : name + "/" + child;
+                if (copy.add(below)) {
+                    round.add(new Read(below, false));
+                }
+            }
+            checkSize(0);
+        } else if (reply.is(ErrorCode.NO_NODE)) {
+            copy.remove(name);
+        } else if (reply.is(ErrorCode.NO_AUTH) && !name.isEmpty()) {
+            if (copy.deny(name)) {
+                link.environment.report(new RecipeFailure(reply.code(), pathOf(name), "a view leaves it out"));
+            }
+        } else {
             requireOk(reply);
-            return;
         }
-        T child = reply.body() instanceof Response.Data found ? listener.decode(name, found.data()) : null;
-        children.put(name, child);
     }
 
-    /// After an error the copy begins again. Before the first copy, the caller gets one that is not temporary.
-    private void requireOk(Reply reply) {
-        if (reply.isOk()) {
-            return;
+    private void onData(String name, Response.Data found) {
+        byte[] data = found.data();
+        int bytes = path.length() + name.length() + (data == null ? 0 : data.length);
+        boolean isNew = copy.put(name, listener.decode(name, data), bytes);
+        if (scope == Scope.TREE && isNew && found.stat().numChildren() > 0) {
+            round.add(new Read(name, true));
         }
+        checkSize(found.stat().numChildren());
+    }
+
+    private void checkSize(int children) {
+        if (scope == Scope.TREE && copy.exceedsLimits(children)) {
+            copy.clear();
+            fail(ErrorCode.BAD_ARGUMENTS.code(), ZnodeCopy.LIMITS, link.clock.timeoutNanos());
+        }
+    }
+
+    /// After an error the copy begins again.
+    private void requireOk(Reply reply) {
+        if (reply.isTemporary()) {
+            listed = false;
+            publish(published, true);
+        } else if (!reply.isOk()) {
+            fail(reply.code(), result.isDone() ? "its view is stale" : null, link.clock.heartbeatNanos());
+        }
+    }
+
+    /// Before the first copy, the caller gets the failure.
+    private void fail(int code, @Nullable String detail, long retryNanos) {
         listed = false;
         publish(published, true);
-        if (reply.isTemporary()) {
-            return;
-        }
-        if (result.completeExceptionally(new RecipeFailure(reply.code(), path, null))) {
+        RecipeFailure failure = new RecipeFailure(code, path, detail);
+        if (result.completeExceptionally(failure)) {
             cancel();
         } else if (!leaving) {
-            pause(link.clock.heartbeatNanos());
+            link.environment.report(failure);
+            pause(retryNanos);
         }
     }
 
     private void removeWatch() {
-        if (link.routedTo(path).stream().anyMatch(Mirror.class::isInstance)) {
-            // Servers keep one watch for all mirrors of a session.
+        if (isWatched(scope != Scope.ZNODE)) {
             finish();
             return;
         }
         send(Requests.removeWatches(path), reply -> {
+            // This removes all kinds of watches, even if its reply is lost.
+            for (Recipe<?> other : link.routedTo(path)) {
+                other.onWatchRemoved(path);
+                other.step();
+            }
             if (!reply.isTemporary()) {
                 finish();
             }
@@ -229,10 +350,15 @@ public final class Mirror<T> extends Recipe<Void> {
 
     @Override
     void onEvent(EventType type, String znode) {
-        if (znode.length() == path.length()) {
+        String name = znode.equals(path) ? TOP : znode.substring(path.length() == 1 ? 1 : path.length() + 1);
+        boolean inScope = switch (scope) {
+            case ZNODE -> name.isEmpty();
+            case CHILDREN, INSTANCES -> !name.isEmpty() && !name.contains("/");
+            case TREE -> true;
+        };
+        if (!inScope || !listed) {
             return;
         }
-        String name = znode.substring(path.length() + 1);
         if (type == EventType.DELETED) {
             unread.remove(name);
             deleted.add(name);
@@ -243,11 +369,16 @@ public final class Mirror<T> extends Recipe<Void> {
         }
     }
 
+    @Override
+    void onWatchRemoved(String znode) {
+        listed = false;
+    }
+
     /// Servers do not report what a persistent watch has missed.
     @Override
     void onConnected() {
         listed = false;
-        if (bridgesOutages && result.isDone()) {
+        if (scope == Scope.INSTANCES && result.isDone()) {
             bridgeUntilNanos = link.now() + link.clock.timeoutNanos();
             link.environment.schedule(link.clock.timeoutNanos(), this::step);
         }

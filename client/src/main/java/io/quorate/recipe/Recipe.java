@@ -2,6 +2,7 @@ package io.quorate.recipe;
 
 import io.quorate.model.EventType;
 import io.quorate.protocol.client.Request;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -52,6 +53,12 @@ public abstract class Recipe<T> {
     void onSessionEnded() {}
 
     void onEvent(EventType type, String changed) {}
+
+    /// A mirror has removed all watches of a znode that is routed to this recipe, as if they had
+    /// fired.
+    void onWatchRemoved(String znode) {
+        onEvent(EventType.DATA_CHANGED, znode);
+    }
 
     /// The recipes are closed; no more requests are sent.
     void onClosed() {
@@ -117,5 +124,12 @@ public abstract class Recipe<T> {
             }
             step();
         });
+        if (request instanceof Request.Watchable read && read.watch()) {
+            for (Recipe<?> other : link.routedTo(Objects.requireNonNull(read.path()))) {
+                if (other instanceof Mirror<?> mirror) {
+                    mirror.restoreWatch();
+                }
+            }
+        }
     }
 }

@@ -45,9 +45,8 @@ public final class Recipes {
         return presence;
     }
 
-    /// @param bridgesOutages whether an empty list is withheld for one session timeout after a reconnect
-    public <T> Mirror<T> mirror(String path, boolean bridgesOutages, Mirror.Listener<T> listener) {
-        Mirror<T> mirror = new Mirror<>(link, path, bridgesOutages, listener);
+    public <T> Mirror<T> mirror(String path, Mirror.Scope scope, Mirror.Listener<T> listener) {
+        Mirror<T> mirror = new Mirror<>(link, path, scope, listener);
         mirror.begin();
         return mirror;
     }
@@ -100,10 +99,14 @@ public final class Recipes {
             recipe.onEvent(type, path);
             recipe.step();
         }
-        for (Recipe<?> recipe : link.routedTo(ZnodePath.parent(path))) {
-            if (recipe instanceof Mirror<?> mirror) {
-                mirror.onEvent(type, path);
-                mirror.step();
+        String above = path;
+        while (above.length() > 1) {
+            above = ZnodePath.parent(above);
+            for (Recipe<?> recipe : link.routedTo(above)) {
+                if (recipe instanceof Mirror<?> mirror) {
+                    mirror.onEvent(type, path);
+                    mirror.step();
+                }
             }
         }
     }

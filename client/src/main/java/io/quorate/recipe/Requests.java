@@ -18,6 +18,7 @@ final class Requests {
     static final int EPHEMERAL_SEQUENTIAL = 3;
     static final int CONTAINER = 4;
 
+    private static final int MODE_PERSISTENT = 0;
     private static final int MODE_PERSISTENT_RECURSIVE = 1;
 
     /// ZooKeeper before 3.9 has no selector for persistent watches alone.
@@ -69,8 +70,9 @@ final class Requests {
         return new Request.Watchable(OpCode.GET_CHILDREN, path, false);
     }
 
-    static Request watchSubtree(String path) {
-        return new Request.WatchSelection(OpCode.ADD_WATCH, path, MODE_PERSISTENT_RECURSIVE);
+    static Request addWatch(String path, boolean recursive) {
+        return new Request.WatchSelection(
+                OpCode.ADD_WATCH, path, recursive ? MODE_PERSISTENT_RECURSIVE : MODE_PERSISTENT);
     }
 
     static Request removeWatches(String path) {

@@ -163,7 +163,8 @@ final class UnwillingServersTest {
         }
     }
 
-    /// As behind a load balancer. An hour was requested, so only the granted timeout can end the silent attempt.
+    /// As behind a load balancer. An hour was requested, so only the granted timeout can end the
+    /// silent attempt.
     @Test
     void aSilentHandshakeIsRepeatedWithTheGrantedTimeout() throws Exception {
         listener.setSoTimeout(60_000);

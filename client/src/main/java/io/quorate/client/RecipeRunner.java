@@ -114,7 +114,7 @@ final class RecipeRunner implements Environment, Session.Listener {
     void stop() {
         run(() -> {
             closed = true;
-            recipes.close();
+            var unused = recipes.close();
             status.onClosed();
         });
         timer.shutdownNow();

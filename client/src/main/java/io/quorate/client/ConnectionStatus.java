@@ -64,8 +64,8 @@ public final class ConnectionStatus {
         return expiredSessions;
     }
 
-    /// The number of failed connections, logins and sessions, of calls that an ACL has denied, and
-    /// of errors in the background, such as a registration that cannot be restored.
+    /// The number of failed connections, logins and sessions, and of errors in the background, such
+    /// as a registration that cannot be restored.
     public long failures() {
         return failures;
     }

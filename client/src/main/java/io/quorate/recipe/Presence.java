@@ -115,7 +115,7 @@ public final class Presence extends Recipe<Void> {
             }
             case REPLACE -> write(Requests.multi(Requests.delete(path), create()));
             case UPDATE -> write(new Request.SetData(path, data, Requests.ANY_VERSION));
-            case DELETE -> send(Requests.delete(path), this::endUnlessTemporary);
+            case DELETE -> send(Requests.delete(path), this::onDeleted);
             case INSPECT -> inspect();
             case NOTHING -> {}
         }
@@ -134,6 +134,16 @@ public final class Presence extends Recipe<Void> {
                 onFailure(new RecipeFailure(reply.code(), path, null));
             }
         });
+    }
+
+    private void onDeleted(Reply reply) {
+        if (isRejected(reply)) {
+            // Consumers would call the instance for as long as the session lasts, so keep trying.
+            removed.complete(null);
+            pause(link.clock.heartbeatNanos());
+        } else {
+            endUnlessTemporary(reply);
+        }
     }
 
     private void inspect() {
@@ -156,6 +166,10 @@ public final class Presence extends Recipe<Void> {
             long owner = found.stat().ephemeralOwner();
             if (owner != link.session.value()) {
                 next = !result.isDone() || sessions.contains(owner) ? Next.REPLACE : Next.NOTHING;
+                if (next == Next.NOTHING && !leaving) {
+                    link.environment.report(new RecipeFailure(
+                            ErrorCode.NODE_EXISTS.code(), path, "another process has registered this id"));
+                }
             } else if (!Arrays.equals(found.data(), data)) {
                 // Also after a late update by the process that had the znode before: no request can check the owner.
                 next = Next.UPDATE;
@@ -177,6 +191,8 @@ public final class Presence extends Recipe<Void> {
         if (hasCaller && result.completeExceptionally(failure)) {
             cancel();
         } else {
+            link.environment.report(
+                    new RecipeFailure(failure.code(), failure.path(), "a registration cannot be restored, retrying"));
             pause(link.clock.heartbeatNanos());
         }
     }

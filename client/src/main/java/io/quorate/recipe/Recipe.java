@@ -1,5 +1,6 @@
 package io.quorate.recipe;
 
+import io.quorate.model.ErrorCode;
 import io.quorate.model.EventType;
 import io.quorate.protocol.client.Request;
 import java.util.Objects;
@@ -108,10 +109,20 @@ public abstract class Recipe<T> {
         });
     }
 
+    /// Whether a znode is still there, and a retry would fail too.
+    static boolean isRejected(Reply deletion) {
+        return !deletion.isOk() && !deletion.isTemporary() && !deletion.is(ErrorCode.NO_NODE);
+    }
+
     /// The next step follows the last reply.
     final void send(Request request, Consumer<Reply> onReply) {
         inFlight++;
         link.send(request, reply -> {
+            if (request instanceof Request.Delete && isRejected(reply)) {
+                // Deletions go on after their caller has left.
+                String znode = Objects.requireNonNull(request.path());
+                link.environment.report(new RecipeFailure(reply.code(), znode, "it cannot be deleted, retrying"));
+            }
             if (!finished) {
                 onReply.accept(reply);
             }

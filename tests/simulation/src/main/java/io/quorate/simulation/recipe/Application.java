@@ -1,6 +1,7 @@
 package io.quorate.simulation.recipe;
 
 import io.quorate.recipe.LockKind;
+import io.quorate.recipe.Mirror;
 import io.quorate.recipe.RecipeFailure;
 import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.report.InvariantViolation;
@@ -76,8 +77,25 @@ final class Application {
     }
 
     private void watch() {
-        String path = random.nextInt(4) == 0 ? Locks.ELECTION : Stage.pick(random, workload.services());
-        views.add(new CheckedView(stage, client, registrations, path));
+        Mirror.Scope scope =
+                random.nextInt(3) == 0 ? Mirror.Scope.INSTANCES : Stage.pick(random, List.of(Mirror.Scope.values()));
+        String path = switch (scope) {
+            case INSTANCES -> Stage.pick(random, workload.services());
+            case CHILDREN -> Locks.ELECTION;
+            case ZNODE, TREE -> pathNearOtherRecipes();
+        };
+        views.add(new CheckedView(stage, client, registrations, path, scope));
+    }
+
+    /// A znode that other recipes of this process may watch too, or one above it.
+    private String pathNearOtherRecipes() {
+        String lock = Stage.pick(random, workload.locks());
+        List<String> paths =
+                new ArrayList<>(List.of(Stage.CHROOT, Truth.parent(registrant.path), registrant.path, lock));
+        if (random.nextBoolean()) {
+            stage.truth.children(lock).forEach(znode -> paths.add(lock + "/" + znode.nameString()));
+        }
+        return Stage.pick(random, paths);
     }
 
     private void changeLater() {

@@ -3,13 +3,15 @@ package io.quorate.simulation.recipe;
 import io.quorate.recipe.Mirror;
 import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.report.InvariantViolation;
+import io.quorate.tree.Znode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A view of a service or of an election, which is compared with the committed state whenever it has caught up.
+/// A view that is compared with the committed state whenever it has caught up.
 final class CheckedView implements Mirror.Listener<CheckedView.Child> {
     record Child(String name, String data) {
         @Override
@@ -22,6 +24,7 @@ final class CheckedView implements Mirror.Listener<CheckedView.Child> {
     private final RecipeClient client;
     private final Registrations registrations;
     private final String path;
+    private final Mirror.Scope scope;
     private final boolean isService;
     private final long changeBeforeStart;
     private final Mirror<Child> mirror;
@@ -42,15 +45,16 @@ final class CheckedView implements Mirror.Listener<CheckedView.Child> {
     private long laggingBehindZxid;
     private long laggingSinceNanos;
 
-    CheckedView(Stage stage, RecipeClient client, Registrations registrations, String path) {
+    CheckedView(Stage stage, RecipeClient client, Registrations registrations, String path, Mirror.Scope scope) {
+        this.scope = scope;
         this.stage = stage;
         this.client = client;
         this.registrations = registrations;
         this.path = path;
-        changeBeforeStart = stage.truth.lastChange(path);
-        isService = !Locks.isLock(path);
-        client.process.note(() -> "WATCHES " + path);
-        mirror = client.recipes.mirror(path, isService, this);
+        changeBeforeStart = stage.truth.lastChangeInTree(path);
+        isService = scope == Mirror.Scope.INSTANCES;
+        client.process.note(() -> "WATCHES " + scope + " " + path);
+        mirror = client.recipes.mirror(path, scope, this);
     }
 
     @Override
@@ -109,7 +113,7 @@ final class CheckedView implements Mirror.Listener<CheckedView.Child> {
         if (!stale && !client.isConnected()) {
             throw Guarantee.R_VIEW_STALE.violation("%s has no connection, and is not stale", this);
         }
-        long changeZxid = stage.truth.lastChange(path);
+        long changeZxid = stage.truth.lastChangeInTree(path);
         if (comparedZxid == changeZxid) {
             return;
         }
@@ -117,7 +121,7 @@ final class CheckedView implements Mirror.Listener<CheckedView.Child> {
             laggingBehindZxid = changeZxid;
             laggingSinceNanos = stage.now();
         }
-        if (client.hasCaughtUpWith(path) && !mirror.awaitsNextRound()) {
+        if (client.hasCaughtUpWith(path) && client.seenZxid() >= changeZxid && !mirror.awaitsNextRound()) {
             compare();
             comparedZxid = changeZxid;
         } else if (!stale
@@ -129,7 +133,12 @@ final class CheckedView implements Mirror.Listener<CheckedView.Child> {
 
     private void compare() {
         if (isRight()) {
-            stage.count(Situation.VIEW_COMPARED);
+            stage.count(
+                    switch (scope) {
+                        case CHILDREN, INSTANCES -> Situation.VIEW_COMPARED;
+                        case ZNODE -> Situation.VIEW_OF_A_ZNODE_COMPARED;
+                        case TREE -> Situation.VIEW_OF_A_TREE_COMPARED;
+                    });
         } else if (stale && isService && committed().isEmpty() && client.connections() > firstConnection) {
             stage.count(Situation.VIEW_WITHHELD_AN_EMPTY_LIST);
         } else {
@@ -147,15 +156,29 @@ final class CheckedView implements Mirror.Listener<CheckedView.Child> {
     }
 
     private List<Child> committed() {
-        List<Child> children = new ArrayList<>();
-        stage.truth
-                .children(path)
-                .forEach(znode -> children.add(new Child(znode.nameString(), Truth.text(znode.data()))));
-        return children;
+        List<Child> znodes = new ArrayList<>();
+        Znode top = stage.truth.tree().find(path);
+        if (top != null && (scope == Mirror.Scope.ZNODE || scope == Mirror.Scope.TREE)) {
+            znodes.add(new Child("", Truth.text(top.data())));
+        }
+        if (top != null && scope != Mirror.Scope.ZNODE) {
+            addChildren(top, "", znodes);
+        }
+        znodes.sort(Comparator.comparing(Child::name));
+        return znodes;
+    }
+
+    private void addChildren(Znode parent, String prefix, List<Child> znodes) {
+        for (Znode child : parent.childZnodes()) {
+            znodes.add(new Child(prefix + child.nameString(), Truth.text(child.data())));
+            if (scope == Mirror.Scope.TREE) {
+                addChildren(child, prefix + child.nameString() + "/", znodes);
+            }
+        }
     }
 
     @Override
     public String toString() {
-        return "the view of " + client.process + " on " + path;
+        return "the view of " + client.process + " on " + scope + " " + path;
     }
 }

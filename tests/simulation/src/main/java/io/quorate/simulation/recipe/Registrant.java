@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class Registrant {
     private final Stage stage;
     private final RecipeClient client;
-    private final String path;
+    final String path;
 
     /// All data that the znode has had.
     private final Set<String> committed = new HashSet<>();

@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// The watches of a session as the client library keeps them, for the two kinds that the recipes use.
+/// The watches of a session as the client library keeps them, for the kinds that the recipes use.
 final class SessionWatches {
     private final Set<String> data = new TreeSet<>();
+    private final Set<String> persistent = new TreeSet<>();
     private final Set<String> recursive = new TreeSet<>();
 
     void onReply(Request request, boolean isOk) {
@@ -20,9 +21,10 @@ final class SessionWatches {
         }
         if (request.op() == OpCode.REMOVE_WATCHES) {
             data.remove(path);
+            persistent.remove(path);
             recursive.remove(path);
-        } else if (request.op() == OpCode.ADD_WATCH && isOk) {
-            recursive.add(path);
+        } else if (request instanceof Request.WatchSelection(OpCode _, String _, int mode) && isOk) {
+            (mode == 0 ? persistent : recursive).add(path);
         } else if (request instanceof Request.Watchable read && read.watch() && isOk) {
             data.add(path);
         }
@@ -31,11 +33,13 @@ final class SessionWatches {
     /// @return whether there was a watch for the event
     boolean fire(EventType type, String path) {
         return type != EventType.CHILDREN_CHANGED
-                && (data.remove(path) || recursive.stream().anyMatch(top -> (path + "/").startsWith(top + "/")));
+                && (data.remove(path)
+                        || persistent.contains(path)
+                        || recursive.stream().anyMatch(top -> (path + "/").startsWith(top + "/")));
     }
 
     boolean isEmpty() {
-        return data.isEmpty() && recursive.isEmpty();
+        return data.isEmpty() && persistent.isEmpty() && recursive.isEmpty();
     }
 
     Request restore(Zxid lastSeen) {
@@ -45,12 +49,12 @@ final class SessionWatches {
                 List.copyOf(data),
                 List.of(),
                 List.of(),
-                List.of(),
+                List.copyOf(persistent),
                 List.copyOf(recursive));
     }
 
     @Override
     public String toString() {
-        return data + ", recursive " + recursive;
+        return data + ", persistent " + persistent + ", recursive " + recursive;
     }
 }

@@ -37,6 +37,7 @@ final class Truth implements SimulationListener {
     private final Journal journal;
     private final Map<Zxid, Proposal> proposals = new HashMap<>();
     private final Map<String, Long> lastChanges = new HashMap<>();
+    private final Map<String, Long> lastChangesInTree = new HashMap<>();
     private final List<Consumer<Commit>> listeners = new ArrayList<>();
     private Tree tree = Tree.initial();
 
@@ -60,6 +61,11 @@ final class Truth implements SimulationListener {
     /// The zxid of the last txn that has changed the znode or one of its children; 0 if there is none.
     long lastChange(String path) {
         return lastChanges.getOrDefault(path, 0L);
+    }
+
+    /// Like {@link #lastChange}, for all descendants. The path is not the root.
+    long lastChangeInTree(String path) {
+        return lastChangesInTree.getOrDefault(path, 0L);
     }
 
     static String text(byte @Nullable [] data) {
@@ -108,6 +114,9 @@ final class Truth implements SimulationListener {
         tree = applied.tree();
         for (Change change : commit.changes()) {
             lastChanges.put(change.path(), txn.zxid().value());
+            for (String top = change.path(); top.length() > 1; top = parent(top)) {
+                lastChangesInTree.put(top, txn.zxid().value());
+            }
             lastChanges.put(parent(change.path()), txn.zxid().value());
         }
         if (!commit.changes().isEmpty() || txn.txn() instanceof Txn.CloseSession) {

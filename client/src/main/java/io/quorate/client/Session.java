@@ -68,6 +68,7 @@ final class Session {
     private boolean announced;
 
     private volatile boolean retriesClose;
+    private volatile @Nullable FramedConnection abandoned;
 
     // Written by the session's thread only.
     private volatile SessionId id = SessionId.NONE;
@@ -148,10 +149,11 @@ final class Session {
         return RequestException.of(Failure.REQUEST_TIMEOUT, path, servers.withUnanswered(detail));
     }
 
-    /// Leaves the current server for the next one. Does not block.
+    /// Leaves a silent server for the next one. Does not block.
     void reconnect() {
         FramedConnection open = connection;
         if (open != null) {
+            abandoned = open;
             open.close();
         }
     }
@@ -311,7 +313,7 @@ final class Session {
                 replies.onFrame(frame);
             }
         } catch (IOException | MalformedException e) {
-            why = Connector.reason(e);
+            why = opened.equals(abandoned) ? "did not answer in time" : Connector.reason(e);
         }
         opened.close();
         search.interrupt();

@@ -1,7 +1,6 @@
 package io.quorate.acceptance.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.acceptance.harness.Member;
 import io.quorate.client.ConnectionState;
@@ -9,7 +8,6 @@ import io.quorate.client.Coordinator;
 import io.quorate.client.Failure;
 import io.quorate.client.Lease;
 import io.quorate.client.Registration;
-import io.quorate.client.RequestException;
 import io.quorate.client.ServiceInstance;
 import io.quorate.harness.Eventually;
 import java.time.Duration;

@@ -1,7 +1,9 @@
 package io.quorate.client;
 
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class ServerSelector {
     private static final long FIRST_PAUSE_MILLIS = 50;
     private static final long MAX_PAUSE_MILLIS = 1000;
+    private static final int MAX_DOUBLINGS = 10;
 
     /// @param down whether the connection was refused or the host is unknown
     private record Attempt(String why, boolean down) {}
@@ -24,12 +27,17 @@ final class ServerSelector {
     private volatile List<ServerAddress> order;
 
     private final @Nullable ServiceRefresh refresh;
+    private final HostAddresses.Resolver resolver;
+
+    /// Guarded by `this`.
+    private final Map<ServerAddress, HostAddresses> hosts = new HashMap<>();
 
     /// Guarded by `this`: the session's thread writes, other threads read.
     private final Map<ServerAddress, Attempt> unanswered = new LinkedHashMap<>();
 
     private final AtomicReference<@Nullable ServerAddress> preferred = new AtomicReference<>();
 
+    private @Nullable String rejection;
     private int next;
     private int attempts;
     private int rounds;
@@ -37,9 +45,14 @@ final class ServerSelector {
     /// Each client uses a random order, which distributes clients over the servers.
     ///
     /// @param refresh null if the servers stay the same
-    ServerSelector(List<ServerAddress> servers, @Nullable ServiceRefresh refresh) {
+    ServerSelector(List<ServerAddress> servers, @Nullable ServiceRefresh refresh, HostAddresses.Resolver resolver) {
+        this.resolver = resolver;
         this.order = shuffled(servers);
         this.refresh = refresh;
+    }
+
+    static ServerSelector of(ConnectString servers) {
+        return new ServerSelector(servers.servers(), ServiceRefresh.of(servers.service()), InetAddress::getAllByName);
     }
 
     private static List<ServerAddress> shuffled(List<ServerAddress> servers) {
@@ -66,9 +79,15 @@ final class ServerSelector {
         return server;
     }
 
-    private void update(List<ServerAddress> found) {
+    synchronized HostAddresses addressesOf(ServerAddress server) {
+        return hosts.computeIfAbsent(server, ignored -> new HostAddresses(server.host(), resolver));
+    }
+
+    private synchronized void update(List<ServerAddress> found) {
         if (!Set.copyOf(found).equals(Set.copyOf(order))) {
             order = shuffled(found);
+            hosts.keySet().retainAll(found);
+            unanswered.keySet().retainAll(found);
             next = 0;
             attempts = 0;
         }
@@ -82,6 +101,7 @@ final class ServerSelector {
     synchronized void answered() {
         attempts = 0;
         rounds = 0;
+        rejection = null;
         unanswered.clear();
     }
 
@@ -97,9 +117,16 @@ final class ServerSelector {
         return true;
     }
 
+    /// The server has answered, but rejects this client. A quick retry would not change that.
+    synchronized void rejected(String why) {
+        rejection = why;
+        rounds = MAX_DOUBLINGS;
+    }
+
     /// Grows from round to round. It is random, so that not all clients return to a restarted ensemble at once.
-    long pauseNanos() {
-        long millis = Math.min(MAX_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(rounds, 10));
+    synchronized long pauseNanos(long maxMillis) {
+        long millis =
+                Math.min(Math.min(MAX_PAUSE_MILLIS, maxMillis), FIRST_PAUSE_MILLIS << Math.min(rounds, MAX_DOUBLINGS));
         return TimeUnit.MILLISECONDS.toNanos(
                 millis / 2 + ThreadLocalRandom.current().nextLong(millis / 2 + 1));
     }
@@ -112,6 +139,9 @@ final class ServerSelector {
     synchronized String unanswered() {
         StringJoiner tried = new StringJoiner(", ");
         unanswered.forEach((server, attempt) -> tried.add(server + ": " + attempt.why()));
+        if (rejection != null) {
+            tried.add(rejection);
+        }
         return tried.toString();
     }
 

@@ -1,7 +1,9 @@
 package io.quorate.recipe;
 
+import io.quorate.model.ErrorCode;
 import io.quorate.model.EventType;
 import io.quorate.protocol.client.Request;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -53,6 +55,12 @@ public abstract class Recipe<T> {
 
     void onEvent(EventType type, String changed) {}
 
+    /// A mirror has removed all watches of a znode that is routed to this recipe, as if they had
+    /// fired.
+    void onWatchRemoved(String znode) {
+        onEvent(EventType.DATA_CHANGED, znode);
+    }
+
     /// The recipes are closed; no more requests are sent.
     void onClosed() {
         result.completeExceptionally(new RecipeFailure(RecipeFailure.CLOSED, path, null));
@@ -101,10 +109,20 @@ public abstract class Recipe<T> {
         });
     }
 
+    /// Whether a znode is still there, and a retry would fail too.
+    static boolean isRejected(Reply deletion) {
+        return !deletion.isOk() && !deletion.isTemporary() && !deletion.is(ErrorCode.NO_NODE);
+    }
+
     /// The next step follows the last reply.
     final void send(Request request, Consumer<Reply> onReply) {
         inFlight++;
         link.send(request, reply -> {
+            if (request instanceof Request.Delete && isRejected(reply)) {
+                // Deletions go on after their caller has left.
+                String znode = Objects.requireNonNull(request.path());
+                link.environment.report(new RecipeFailure(reply.code(), znode, "it cannot be deleted, retrying"));
+            }
             if (!finished) {
                 onReply.accept(reply);
             }
@@ -117,5 +135,12 @@ public abstract class Recipe<T> {
             }
             step();
         });
+        if (request instanceof Request.Watchable read && read.watch()) {
+            for (Recipe<?> other : link.routedTo(Objects.requireNonNull(read.path()))) {
+                if (other instanceof Mirror<?> mirror) {
+                    mirror.restoreWatch();
+                }
+            }
+        }
     }
 }

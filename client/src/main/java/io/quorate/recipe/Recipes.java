@@ -44,9 +44,8 @@ public final class Recipes {
         return presence;
     }
 
-    /// @param bridgesOutages whether an empty list is withheld for one session timeout after a reconnect
-    public <T> Mirror<T> mirror(String path, boolean bridgesOutages, Mirror.Listener<T> listener) {
-        Mirror<T> mirror = new Mirror<>(link, path, bridgesOutages, listener);
+    public <T> Mirror<T> mirror(String path, Mirror.Scope scope, Mirror.Listener<T> listener) {
+        Mirror<T> mirror = new Mirror<>(link, path, scope, listener);
         mirror.begin();
         return mirror;
     }
@@ -54,6 +53,11 @@ public final class Recipes {
     /// The time between the end of a lease and the earliest expiry of its session.
     public long marginNanos() {
         return link.clock.marginNanos();
+    }
+
+    /// Whether the server has not answered for a sixth of the session timeout.
+    public boolean isSilent() {
+        return link.isSilent();
     }
 
     /// How long this client has been waiting for any answer from the servers.
@@ -116,10 +120,14 @@ public final class Recipes {
             recipe.onEvent(type, path);
             recipe.step();
         }
-        for (Recipe<?> recipe : link.routedTo(ZnodePath.parent(path))) {
-            if (recipe instanceof Mirror<?> mirror) {
-                mirror.onEvent(type, path);
-                mirror.step();
+        String above = path;
+        while (above.length() > 1) {
+            above = ZnodePath.parent(above);
+            for (Recipe<?> recipe : link.routedTo(above)) {
+                if (recipe instanceof Mirror<?> mirror) {
+                    mirror.onEvent(type, path);
+                    mirror.step();
+                }
             }
         }
     }

@@ -68,6 +68,11 @@ public final class Coordinator implements AutoCloseable {
         return new Election(calls, below(path));
     }
 
+    /// A lock that outlasts its holder's session, as ShedLock's `ZookeeperCuratorLockProvider`.
+    public TimedLock timedLock(String path) {
+        return new TimedLock(calls, below(path));
+    }
+
     /// A registry, as Curator's `ServiceDiscovery` with this base path.
     public Registry registry(String path) {
         return new Registry(calls, calls.outward(path));

@@ -4,6 +4,7 @@ import io.quorate.model.Acl;
 import io.quorate.model.EventType;
 import io.quorate.model.SessionId;
 import io.quorate.model.ZnodePath;
+import java.time.Instant;
 import java.util.List;
 
 /// All recipes of one client: starts them, and passes them what happens to the session.
@@ -31,6 +32,14 @@ public final class Recipes {
         GuardedRequest request = new GuardedRequest(holder, kind, path, data);
         request.begin();
         return request;
+    }
+
+    /// @param holderId unique for each acquisition
+    public TimedLockChange changeTimedLock(
+            TimedLockChange.Kind kind, String path, String holderId, Instant now, Instant until) {
+        TimedLockChange change = new TimedLockChange(link, kind, path, holderId, now, until);
+        change.start();
+        return change;
     }
 
     public HolderQuery queryHolder(String path) {

@@ -1,0 +1,169 @@
+package io.quorate.recipe;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.quorate.model.ErrorCode;
+import io.quorate.model.Stat;
+import io.quorate.model.ZnodePath;
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Response;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Acquires, extends or releases a lock that lasts until a time of day. The result is false if the
+/// lock is another's.
+///
+/// The lock is a persistent znode with that time as text, as ShedLock's provider for ZooKeeper
+/// writes it. A time does not identify its writer, so the holder writes a child with a unique name in
+/// the same txn. It has the lock while both have the same `mzxid`. This decides after a lost reply,
+/// in any session, and also against writers that ignore the child.
+public final class TimedLockChange extends Recipe<Boolean> {
+    /// What to do with the lock.
+    public enum Kind {
+        ACQUIRE,
+        EXTEND,
+        RELEASE
+    }
+
+    private static final String HOLDER = "_holder-";
+    private static final byte[] NO_DATA = new byte[0];
+
+    private final Kind kind;
+    private final String holder;
+    private final Instant now;
+    private final byte[] until;
+    private final MissingParents parents = new MissingParents(this, false, this::fail);
+    private boolean mayHaveWritten;
+
+    TimedLockChange(Link link, Kind kind, String path, String holderId, Instant now, Instant until) {
+        super(link, path);
+        this.kind = kind;
+        this.holder = path + "/" + HOLDER + holderId;
+        this.now = now;
+        this.until = until.toString().getBytes(UTF_8);
+    }
+
+    public boolean mayHaveWritten() {
+        return mayHaveWritten;
+    }
+
+    @Override
+    void advance() {
+        if (!parents.isEmpty()) {
+            parents.createNext();
+        } else if (kind == Kind.ACQUIRE && !mayHaveWritten) {
+            // Most attempts find the lock taken, and should cost no txn.
+            send(Requests.sync(path), synced -> {
+                if (synced.isOk()) {
+                    send(Requests.getData(path), this::onLock);
+                } else {
+                    onError(synced);
+                }
+            });
+        } else {
+            readAfterEarlierWrites(Requests.getData(path), this::onLock);
+        }
+    }
+
+    private void onLock(Reply reply) {
+        if (reply.body() instanceof Response.Data lock) {
+            send(Requests.exists(holder), own -> onHolder(lock, own));
+        } else if (!reply.is(ErrorCode.NO_NODE)) {
+            onError(reply);
+        } else if (kind == Kind.ACQUIRE) {
+            write(create(path, until), create(holder, NO_DATA));
+        } else {
+            succeed(false);
+        }
+    }
+
+    private void onHolder(Response.Data lock, Reply own) {
+        if (!own.isOk() && !own.is(ErrorCode.NO_NODE)) {
+            onError(own);
+            return;
+        }
+        Request setTime = new Request.SetData(path, until, lock.stat().version());
+        if (own.body() instanceof Response.StatOnly(Stat stat)
+                && stat.mzxid() == lock.stat().mzxid()) {
+            switch (kind) {
+                case ACQUIRE -> succeed(true);
+                case EXTEND -> write(setTime, new Request.SetData(holder, NO_DATA, Requests.ANY_VERSION));
+                case RELEASE -> write(setTime, Requests.delete(holder));
+            }
+            return;
+        }
+        try {
+            if (kind == Kind.ACQUIRE && isFree(lock)) {
+                send(Requests.getChildren(path), children -> takeOver(setTime, children));
+            } else {
+                succeed(false);
+            }
+        } catch (DateTimeParseException ignored) {
+            fail(new RecipeFailure(
+                    ErrorCode.BAD_ARGUMENTS.code(), path, "its data is not a time; delete it, or use another path"));
+        }
+    }
+
+    private boolean isFree(Response.Data lock) {
+        byte[] time = lock.data();
+        // A znode without data was created as the parent of another lock.
+        return time == null
+                || time.length == 0
+                || !Instant.parse(new String(time, UTF_8)).isAfter(now);
+    }
+
+    /// Also deletes the children of holders that have not released the lock.
+    private void takeOver(Request setTime, Reply children) {
+        List<String> names = Requests.children(children);
+        if (names == null) {
+            onError(children);
+            return;
+        }
+        List<Request> operations = new ArrayList<>(List.of(setTime));
+        for (String name : names) {
+            if (name.startsWith(HOLDER)) {
+                operations.add(Requests.delete(path + "/" + name));
+            }
+        }
+        operations.add(create(holder, NO_DATA));
+        write(operations.toArray(Request[]::new));
+    }
+
+    /// After a conflict with another writer, the next step reads again.
+    private void write(Request... operations) {
+        mayHaveWritten = true;
+        send(Requests.multi(operations), reply -> {
+            if (reply.isOk()) {
+                succeed(true);
+            } else if (reply.is(ErrorCode.NO_NODE)) {
+                if (operations[0] instanceof Request.Create) {
+                    parents.add(ZnodePath.parent(path));
+                }
+            } else if (!reply.is(ErrorCode.BAD_VERSION) && !reply.is(ErrorCode.NODE_EXISTS)) {
+                onError(reply);
+            }
+        });
+    }
+
+    private Request create(String znode, byte[] data) {
+        return Requests.create(znode, data, link.acl, Requests.PERSISTENT);
+    }
+
+    private void onError(Reply reply) {
+        if (!reply.isTemporary()) {
+            fail(new RecipeFailure(reply.code(), path, null));
+        }
+    }
+
+    private void fail(RecipeFailure failure) {
+        result.completeExceptionally(failure);
+        finish();
+    }
+
+    private void succeed(boolean done) {
+        result.complete(done);
+        finish();
+    }
+}

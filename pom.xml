@@ -30,6 +30,7 @@
     <module>cli/zookeeper-mains</module>
     <module>testkit/server</module>
     <module>testkit/api</module>
+    <module>client/spring</module>
     <module>tests/testkit</module>
     <module>tests/simulation</module>
     <module>dist</module>
@@ -81,6 +82,12 @@
     <curator.version>5.9.0</curator.version>
     <spring.version>6.2.19</spring.version>
     <spring-boot.version>3.5.16</spring-boot.version>
+    <spring-boot-4.version>4.0.10</spring-boot-4.version>
+    <micrometer.version>1.15.12</micrometer.version>
+    <shedlock.version>6.10.0</shedlock.version>
+    <!-- Few releases publish ShedLock's tests. The znodes of its provider are the same from 4 to 7. -->
+    <shedlock-tests.version>6.6.1</shedlock-tests.version>
+    <shedlock-zookeeper.version>4.42.0</shedlock-zookeeper.version>
     <!-- What Curator's own tests need. -->
     <awaitility.version>4.3.0</awaitility.version>
     <commons-math.version>2.2</commons-math.version>

@@ -79,7 +79,7 @@ final class CheckoutTest extends OnTestbed {
         assertThat(outcome.err()).contains("io.quorate:quorate-client:0.1.0 and io.quorate:quorate-test:0.1.0");
         assertThat(root.resolve("maven-arguments"))
                 .content()
-                .endsWith("-pl client,testkit/api -am -Dquick -Dmaven.test.skip=true -Papi install\n");
+                .endsWith("-pl client/spring,testkit/api -am -Dquick -Dmaven.test.skip=true -Papi install\n");
         assertThat(quorate(root, "install", "/opt").err()).contains("takes only options of Maven");
     }
 

@@ -1,0 +1,141 @@
+package io.quorate.spring;
+
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.quorate.client.ConnectionStatus;
+import io.quorate.client.Coordinator;
+import io.quorate.client.Registry;
+import io.quorate.client.RequestException;
+import io.quorate.micrometer.CoordinatorMetrics;
+import io.quorate.shedlock.QuorateLockProvider;
+import java.lang.management.ManagementFactory;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import net.javacrumbs.shedlock.core.LockProvider;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.autoconfigure.health.ConditionalOnEnabledHealthIndicator;
+import org.springframework.boot.actuate.health.Health;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+
+/// Creates a {@link Coordinator} from the properties `quorate.*`, and the beans that use it. An
+/// application's own coordinator, registry, metrics or lock provider takes precedence.
+@AutoConfiguration
+@ConditionalOnProperty(name = "quorate.enabled", matchIfMissing = true)
+@EnableConfigurationProperties(QuorateProperties.class)
+public final class QuorateAutoConfiguration {
+    QuorateAutoConfiguration() {}
+
+    @Bean
+    @ConditionalOnMissingBean
+    Coordinator quorateCoordinator(QuorateProperties properties, ObjectProvider<SslBundles> bundles)
+            throws InterruptedException {
+        Coordinator.Builder builder = properties.builder(bundles::getObject);
+        return properties.waitForConnection() ? builder.connect() : builder.start();
+    }
+
+    @Bean
+    ShutdownOrder quorateShutdownOrder(ConfigurableApplicationContext context) {
+        return new ShutdownOrder(context);
+    }
+
+    @Bean
+    @ConditionalOnProperty("quorate.leadership.path")
+    Leadership quorateLeadership(Coordinator coordinator, QuorateProperties properties) {
+        String id = Objects.requireNonNullElseGet(
+                properties.leadership().id(),
+                () -> ManagementFactory.getRuntimeMXBean().getName());
+        return QuorateProperties.convert(
+                "leadership.path", properties.leadership().path(), path -> new Leadership(coordinator, path, id));
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    @ConditionalOnProperty("quorate.registry.path")
+    Registry quorateRegistry(Coordinator coordinator, QuorateProperties properties) {
+        return QuorateProperties.convert("registry.path", properties.registry().path(), coordinator::registry);
+    }
+
+    @Bean
+    @ConditionalOnProperty("quorate.registry.path")
+    SelfRegistration quorateRegistration(Registry registry, QuorateProperties properties, Environment environment) {
+        return new SelfRegistration(registry, properties, environment);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(LockProvider.class)
+    static class ForShedLock {
+        @Bean
+        @ConditionalOnMissingBean(LockProvider.class)
+        QuorateLockProvider quorateLockProvider(Coordinator coordinator, QuorateProperties properties) {
+            return QuorateProperties.convert(
+                    "shedlock",
+                    properties.shedlock(),
+                    locks -> new QuorateLockProvider(coordinator, locks.path(), locks.timeout()));
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(MeterBinder.class)
+    static class ForMicrometer {
+        @Bean
+        @ConditionalOnMissingBean
+        CoordinatorMetrics quorateMetrics(Coordinator coordinator) {
+            return new CoordinatorMetrics(coordinator);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(HealthIndicator.class)
+    static class ForHealthOfBoot3 {
+        @Bean
+        @ConditionalOnMissingBean(name = "quorateHealthIndicator")
+        @ConditionalOnEnabledHealthIndicator("quorate")
+        HealthIndicator quorateHealthIndicator(Coordinator coordinator) {
+            return () -> {
+                ConnectionStatus status = coordinator.status();
+                return Health.status(health(status))
+                        .withDetails(details(status))
+                        .build();
+            };
+        }
+    }
+
+    /// Spring Boot 4 has the same types in other packages.
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(org.springframework.boot.health.contributor.HealthIndicator.class)
+    static class ForHealthOfBoot4 {
+        @Bean
+        @ConditionalOnMissingBean(name = "quorateHealthIndicator")
+        @org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator("quorate")
+        org.springframework.boot.health.contributor.HealthIndicator quorateHealthIndicator(Coordinator coordinator) {
+            return () -> {
+                ConnectionStatus status = coordinator.status();
+                return org.springframework.boot.health.contributor.Health.status(health(status))
+                        .withDetails(details(status))
+                        .build();
+            };
+        }
+    }
+
+    private static String health(ConnectionStatus status) {
+        return status.isConnected() ? "UP" : "DOWN";
+    }
+
+    private static Map<String, String> details(ConnectionStatus status) {
+        Map<String, String> details = new LinkedHashMap<>();
+        details.put("state", status.state().name());
+        status.server().ifPresent(server -> details.put("server", server.toString()));
+        status.lastFailure().map(RequestException::getMessage).ifPresent(text -> details.put("lastFailure", text));
+        return details;
+    }
+}

@@ -1,0 +1,119 @@
+package io.quorate.spring;
+
+import io.quorate.client.Registry;
+import io.quorate.client.RequestException;
+import io.quorate.client.ServiceInstance;
+import java.lang.System.Logger.Level;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.core.env.Environment;
+
+/// Keeps this instance in the registry. In the default phase, it starts after the web server and
+/// stops before it.
+final class SelfRegistration implements SmartLifecycle {
+    private static final System.Logger LOG = System.getLogger(SelfRegistration.class.getName());
+    private static final long RETRY_MILLIS = 5000;
+
+    private final Registry registry;
+    private final QuorateProperties properties;
+    private final Environment environment;
+
+    /// Null while stopped.
+    private volatile @Nullable Runnable deregister;
+
+    SelfRegistration(Registry registry, QuorateProperties properties, Environment environment) {
+        this.registry = registry;
+        this.properties = properties;
+        this.environment = environment;
+    }
+
+    @Override
+    public void start() {
+        QuorateProperties.Instance wanted = properties.registry();
+        String service =
+                wanted.service() != null ? wanted.service() : environment.getProperty("spring.application.name");
+        if (service == null || service.isEmpty() || service.contains("/")) {
+            throw new IllegalArgumentException("set quorate.registry.service to a name without /; it is " + service);
+        }
+        Integer port =
+                wanted.port() != null ? wanted.port() : environment.getProperty("local.server.port", Integer.class);
+        if (port == null) {
+            // As in a test with a mock web environment.
+            LOG.log(Level.WARNING, "Not registering " + service + ": no web server runs; set quorate.registry.port");
+            return;
+        }
+        String address = wanted.address() != null ? wanted.address() : ownAddress();
+        // With the same id, a restarted instance replaces its entry.
+        ServiceInstance instance = ServiceInstance.of(address + ":" + port, address, port);
+        if (properties.waitForConnection()) {
+            try {
+                deregister = registry.register(service, instance)::close;
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException("interrupted while registering " + service, e);
+            }
+        } else {
+            registerInBackground(service, instance);
+        }
+    }
+
+    private void registerInBackground(String service, ServiceInstance instance) {
+        var registered = new FutureTask<>(() -> {
+            while (true) {
+                try {
+                    return registry.register(service, instance);
+                } catch (RequestException e) {
+                    LOG.log(Level.WARNING, "Cannot register " + service + ", retrying: " + e.getMessage());
+                    Thread.sleep(RETRY_MILLIS);
+                }
+            }
+        });
+        Thread thread = new Thread(registered, "quorate-registration");
+        thread.setDaemon(true);
+        thread.start();
+        deregister = () -> {
+            thread.interrupt();
+            try {
+                registered.get().close();
+            } catch (ExecutionException ignored) {
+                // It was never registered.
+            } catch (InterruptedException ignored) {
+                Thread.currentThread().interrupt();
+            }
+        };
+    }
+
+    private String ownAddress() {
+        try {
+            InetAddress bound = InetAddress.getByName(environment.getProperty("server.address", "0.0.0.0"));
+            if (!bound.isAnyLocalAddress()) {
+                return bound.getHostAddress();
+            }
+            InetAddress host = InetAddress.getLocalHost();
+            if (host.isLoopbackAddress()) {
+                LOG.log(Level.WARNING, "Other hosts cannot reach " + host + "; set quorate.registry.address");
+            }
+            return host.getHostAddress();
+        } catch (UnknownHostException e) {
+            throw new IllegalStateException("the address of this host is unknown; set quorate.registry.address", e);
+        }
+    }
+
+    @Override
+    public void stop() {
+        Runnable action = deregister;
+        deregister = null;
+        if (action != null) {
+            action.run();
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return deregister != null;
+    }
+}

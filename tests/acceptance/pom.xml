@@ -55,6 +55,13 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Only for the build order: the example service is built against it. -->
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-spring-boot-starter</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- The simulation's clients, reference model and checkers also verify histories of real servers. -->
     <dependency>
       <groupId>io.quorate</groupId>

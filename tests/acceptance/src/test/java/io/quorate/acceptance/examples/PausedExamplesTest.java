@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -34,45 +33,14 @@ final class PausedExamplesTest extends OnTestbed {
 
     private Member server;
 
-    /// A Maven repository with the client of this build, and links to the user's libraries. So nothing is installed
-    /// in the user's repository.
     @BeforeAll
     static void installClient() throws IOException {
-        String version = Archive.file().getFileName().toString().replaceAll("^quorate-|.tar.gz$", "");
-        for (String module : List.of("", "core", "sasl", "client")) {
-            String artifact = module.isEmpty() ? "quorate" : "quorate-" + module;
-            String name = artifact + "-" + version;
-            Path folder = Files.createDirectories(repository.resolve(Path.of("io/quorate", artifact, version)));
-            Files.copy(Archive.CHECKOUT.resolve(module).resolve("pom.xml"), folder.resolve(name + ".pom"));
-            if (!module.isEmpty()) {
-                Files.copy(Archive.unpackedOnce().resolve("lib/" + name + ".jar"), folder.resolve(name + ".jar"));
-            }
-        }
-        // Surefire sets this property.
-        Path users =
-                Path.of(System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository"));
-        for (String group : List.of("", "io")) {
-            try (Stream<Path> entries = Files.list(users.resolve(group))) {
-                for (Path entry : entries.toList()) {
-                    Path link = repository.resolve(users.relativize(entry));
-                    if (!Files.exists(link)) {
-                        Files.createSymbolicLink(link, entry);
-                    }
-                }
-            }
-        }
+        ExampleProjects.install(repository);
     }
 
     @BeforeEach
     void copyExamplesAndStartServer() throws IOException {
-        try (Stream<Path> files = Files.walk(Library.EXAMPLES)) {
-            for (Path file : files.toList()) {
-                String name = Library.EXAMPLES.relativize(file).toString();
-                if (!name.matches("(.*/)?target(/.*)?")) {
-                    Files.copy(file, testbed.directory().resolve("examples").resolve(name));
-                }
-            }
-        }
+        ExampleProjects.copyTo(testbed.directory());
         server = testbed.standalone(Flavor.underTest(), Map.of());
     }
 

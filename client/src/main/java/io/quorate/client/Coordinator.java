@@ -8,6 +8,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -64,6 +67,18 @@ public final class Coordinator implements AutoCloseable {
                 new Lock(calls, below(path), LockKind.READ), new Lock(calls, below(path), LockKind.WRITE));
     }
 
+    /// A lock that up to `permits` leases hold at once. All processes must give the same number. It cannot share a
+    /// path with Curator's or kazoo's semaphore.
+    ///
+    /// @throws IllegalArgumentException unless `permits` is between 1 and 10,000
+    public Lock semaphore(String path, int permits) {
+        // A waiter watches one znode for each permit.
+        if (permits < 1 || permits > 10_000) {
+            throw new IllegalArgumentException("a semaphore has 1 to 10,000 permits, not " + permits);
+        }
+        return new Lock(calls, below(path), LockKind.PERMIT, null, false, permits);
+    }
+
     /// An election, as Curator's `LeaderLatch`.
     public Election election(String path) {
         return new Election(calls, below(path));
@@ -79,6 +94,28 @@ public final class Coordinator implements AutoCloseable {
         return new Registry(calls, calls.outward(path));
     }
 
+    /// Follows the data of one znode; the value is empty while there is no such znode. Needs
+    /// ZooKeeper 3.6 or later.
+    ///
+    /// @throws RequestException if the znode may not be read, or if no server answers within the
+    ///     request timeout
+    public View<Optional<ZnodeValue>> watch(String path) throws InterruptedException {
+        return View.ofZnode(calls, path);
+    }
+
+    /// Follows a znode and all below it, by their paths; the map is empty while there is no such
+    /// znode. Needs ZooKeeper 3.6 or later.
+    ///
+    /// The changes of a multi appear together, unless the subtree changes constantly. Znodes below
+    /// `path` that may not be read are left out. The view is stale while the subtree has more than
+    /// 100,000 znodes or 64 MiB.
+    ///
+    /// @throws RequestException if the subtree is that large already, if `path` may not be read, or
+    ///     if it is not read within the request timeout
+    public View<SortedMap<String, ZnodeValue>> watchTree(String path) throws InterruptedException {
+        return View.ofTree(calls, path);
+    }
+
     private String below(String path) {
         if (path.equals("/")) {
             throw new IllegalArgumentException("/ cannot be a lock or an election; name a znode below it");
@@ -91,8 +128,9 @@ public final class Coordinator implements AutoCloseable {
         return calls.runner.status.published.get();
     }
 
-    /// Calls `listener` with the current status, and again when it changes, up to `CLOSED`. The calls are made on
-    /// another thread, one at a time. A slow listener skips changes, but always gets the last one.
+    /// Calls `listener` with the current status, and again when it changes, up to `CLOSED`. The
+    /// calls are made on another thread, one at a time. A slow listener skips changes, but always
+    /// gets the last one.
     public void onStatusChange(Consumer<? super ConnectionStatus> listener) {
         calls.runner.status.published.subscribe(calls.callbacks, Objects.requireNonNull(listener, "listener"));
     }
@@ -104,21 +142,32 @@ public final class Coordinator implements AutoCloseable {
         return session.state().isFinal() ? 0 : session.id().value();
     }
 
-    /// The timeout that the servers have granted; while a session is being opened, the requested one.
+    /// The timeout that the servers have granted; while a session is being opened, the requested
+    /// one.
     public Duration sessionTimeout() {
         return Duration.ofMillis(calls.runner.session().timeoutMillis());
     }
 
-    /// Ends the session, and with it all leases, registrations and views. Leases that are still open are lost: their
-    /// callbacks get up to a sixth of the session timeout before others can have the locks. Without a connection,
-    /// locks and registrations remain until the session expires.
+    /// The current figures of its locks, semaphores and elections. This asks no server.
+    public LeaseMetrics leaseMetrics() {
+        return calls.runner.call(LeaseMetrics::new);
+    }
+
+    /// Ends the session, and with it all leases, registrations and views.
+    ///
+    /// Leases that are still open are lost. Before others can have their locks, this waits until the holders have
+    /// closed them and their callbacks have returned, for at most a sixth of the session timeout. So close your own
+    /// leases first. Without a connection, locks and registrations remain until the session expires.
     @Override
     public void close() {
+        CompletableFuture<Void> left = calls.runner.call(Recipes::close);
+        // An interrupt must not cut the holders' time short.
+        CompletableFuture.allOf(left, calls.callbacks.close())
+                .completeOnTimeout(null, calls.runner.call(Recipes::marginNanos), TimeUnit.NANOSECONDS)
+                .join();
+        calls.runner.stop();
         // An interrupted thread would not wait until the request is sent, and leave its locks to the session timeout.
         boolean interrupted = Thread.interrupted();
-        calls.runner.stop();
-        calls.callbacks.close(calls.runner.call(Recipes::marginNanos));
-        interrupted |= Thread.interrupted();
         calls.runner.session().close();
         if (interrupted) {
             Thread.currentThread().interrupt();
@@ -168,15 +217,15 @@ public final class Coordinator implements AutoCloseable {
             return this;
         }
 
-        /// Whether connections, failures and lost leases are logged to the `System.Logger` `io.quorate.client`. By
-        /// default they are.
+        /// Whether connections, failures and lost leases are logged to the `System.Logger`
+        /// `io.quorate.client`. By default they are.
         public Builder logging(boolean enabled) {
             logging = enabled;
             return this;
         }
 
-        /// Returns at once, and connects in the background for as long as it takes. Until then, calls wait as in
-        /// any outage, and {@link Coordinator#status} says why.
+        /// Returns at once, and connects in the background for as long as it takes. Until then,
+        /// calls wait as in any outage, and {@link Coordinator#status} says why.
         public Coordinator start() {
             RecipeRunner runner = new RecipeRunner(settings, credentials, acl, new CoordinatorLog(logging));
             runner.start();
@@ -185,7 +234,8 @@ public final class Coordinator implements AutoCloseable {
 
         /// Waits for the first session.
         ///
-        /// @throws RequestException if no server answers in time, or if the credentials are rejected or missing
+        /// @throws RequestException if no server answers in time, or if the credentials are
+        ///     rejected or missing
         public Coordinator connect() throws InterruptedException {
             Coordinator coordinator = start();
             try {

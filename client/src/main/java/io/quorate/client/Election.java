@@ -1,12 +1,14 @@
 package io.quorate.client;
 
 import io.quorate.recipe.LockKind;
+import io.quorate.recipe.Mirror;
 import io.quorate.recipe.QueueNames;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -44,12 +46,17 @@ public final class Election {
         return new Lock(calls, path, LockKind.LATCH).as(id).acquire(timeout);
     }
 
+    /// Like `campaign`, without blocking. Cancel the future to withdraw; see {@link Lock#acquireAsync}.
+    public CompletableFuture<Lease> campaignAsync(String id) {
+        return new Lock(calls, path, LockKind.LATCH).as(id).acquireAsync();
+    }
+
     /// Follows the id of the leader, which is empty while there is no candidate. Use it to find the leader; only a
     /// {@link Lease} tells a process that it leads. Needs ZooKeeper 3.6 or later.
     ///
     /// @throws RequestException if no server answers within the request timeout
     public View<Optional<String>> observe() throws InterruptedException {
-        return View.open(calls, path, false, Election::candidate, Election::leader);
+        return View.open(calls, path, Mirror.Scope.CHILDREN, Election::candidate, Election::leader);
     }
 
     private static @Nullable Candidate candidate(String name, byte @Nullable [] data) {

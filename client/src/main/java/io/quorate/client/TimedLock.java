@@ -41,7 +41,7 @@ public final class TimedLock {
     }
 
     private boolean await(TimedLockChange change, Duration timeout) throws InterruptedException, TimeoutException {
-        return calls.await(change, TimeUnit.NANOSECONDS.convert(timeout));
+        return calls.await(change.result(), change::cancel, TimeUnit.NANOSECONDS.convert(timeout));
     }
 
     /// One acquisition of the lock. It never changes the lock of a later holder.
@@ -65,11 +65,11 @@ public final class TimedLock {
         public void release(Instant from, Duration timeout) {
             boolean interrupted = Thread.interrupted();
             try {
-                await(start(Kind.RELEASE, from), timeout);
-            } catch (InterruptedException | TimeoutException e) {
-                interrupted |= e instanceof InterruptedException;
-                // The end of the wait has cancelled the first attempt.
-                start(Kind.RELEASE, from);
+                calls.await(start(Kind.RELEASE, from).result(), () -> {}, TimeUnit.NANOSECONDS.convert(timeout));
+            } catch (InterruptedException ignored) {
+                interrupted = true;
+            } catch (TimeoutException ignored) {
+                // The release continues without this thread.
             } finally {
                 if (interrupted) {
                     Thread.currentThread().interrupt();

@@ -34,7 +34,7 @@ public final class TimedLockChange extends Recipe<Boolean> {
     private final String holder;
     private final Instant now;
     private final byte[] until;
-    private final MissingParents parents = new MissingParents(this, false, this::fail);
+    private final MissingParents parents = new MissingParents(this, ZnodePath.parent(path), false, this::fail);
     private boolean mayHaveWritten;
 
     TimedLockChange(Link link, Kind kind, String path, String holderId, Instant now, Instant until) {
@@ -51,9 +51,7 @@ public final class TimedLockChange extends Recipe<Boolean> {
 
     @Override
     void advance() {
-        if (!parents.isEmpty()) {
-            parents.createNext();
-        } else if (kind == Kind.ACQUIRE && !mayHaveWritten) {
+        if (kind == Kind.ACQUIRE && !mayHaveWritten) {
             // Most attempts find the lock taken, and should cost no txn.
             send(Requests.sync(path), synced -> {
                 if (synced.isOk()) {
@@ -73,7 +71,12 @@ public final class TimedLockChange extends Recipe<Boolean> {
         } else if (!reply.is(ErrorCode.NO_NODE)) {
             onError(reply);
         } else if (kind == Kind.ACQUIRE) {
-            write(create(path, until), create(holder, NO_DATA));
+            mayHaveWritten = true;
+            parents.create(List.of(create(path, until), create(holder, NO_DATA)), created -> {
+                if (created.isOk()) {
+                    succeed(true);
+                }
+            });
         } else {
             succeed(false);
         }
@@ -137,11 +140,7 @@ public final class TimedLockChange extends Recipe<Boolean> {
         send(Requests.multi(operations), reply -> {
             if (reply.isOk()) {
                 succeed(true);
-            } else if (reply.is(ErrorCode.NO_NODE)) {
-                if (operations[0] instanceof Request.Create) {
-                    parents.add(ZnodePath.parent(path));
-                }
-            } else if (!reply.is(ErrorCode.BAD_VERSION) && !reply.is(ErrorCode.NODE_EXISTS)) {
+            } else if (!reply.is(ErrorCode.BAD_VERSION) && !reply.is(ErrorCode.NO_NODE)) {
                 onError(reply);
             }
         });

@@ -73,8 +73,11 @@ record QuorateProperties(
     Coordinator.Builder builder(Supplier<SslBundles> bundles) {
         ClientSettings plain = ClientSettings.of(convert("servers", servers, ConnectString::parse));
         ClientSettings settings = convert("request-timeout", requestTimeout, timeout -> {
-if (timeout.toMillis() <= 0) { throw new IllegalArgumentException("a timeout must be at least 1 ms"); }
-return plain.withRequestTimeout(timeout);});
+            if (timeout.toMillis() <= 0) {
+                throw new IllegalArgumentException("a timeout must be at least 1 ms");
+            }
+            return plain.withRequestTimeout(timeout);
+        });
         if (ssl.bundle() != null) {
             SSLContext context = convert("ssl.bundle", ssl.bundle(), name -> BundleContext.of(bundles.get(), name));
             settings = settings.withTls(new Tls(context, ssl.verifyHostname()));

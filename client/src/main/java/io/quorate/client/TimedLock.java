@@ -4,6 +4,7 @@ import io.quorate.recipe.TimedLockChange;
 import io.quorate.recipe.TimedLockChange.Kind;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -78,7 +79,16 @@ public final class TimedLock {
         }
 
         private TimedLockChange start(Kind kind, Instant until) {
-            return calls.runner.call(recipes -> recipes.changeTimedLock(kind, path, id, since, until));
+            return calls.runner.call(
+                    recipes -> recipes.changeTimedLock(kind, path, id, this::hasPassed, until.toString()));
+        }
+
+        private boolean hasPassed(String time) {
+            try {
+                return !Instant.parse(time).isAfter(since);
+            } catch (DateTimeParseException e) {
+                throw new IllegalArgumentException(e);
+            }
         }
     }
 }

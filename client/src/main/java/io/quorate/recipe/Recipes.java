@@ -4,9 +4,9 @@ import io.quorate.model.Acl;
 import io.quorate.model.EventType;
 import io.quorate.model.SessionId;
 import io.quorate.model.ZnodePath;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /// All recipes of one client: starts them, and passes them what happens to the session.
 public final class Recipes {
@@ -34,9 +34,10 @@ public final class Recipes {
     }
 
     /// @param holderId unique for each acquisition
+    /// @param hasPassed throws an `IllegalArgumentException` for a text that is not a time
     public TimedLockChange changeTimedLock(
-            TimedLockChange.Kind kind, String path, String holderId, Instant now, Instant until) {
-        TimedLockChange change = new TimedLockChange(link, kind, path, holderId, now, until);
+            TimedLockChange.Kind kind, String path, String holderId, Predicate<String> hasPassed, String until) {
+        TimedLockChange change = new TimedLockChange(link, kind, path, holderId, hasPassed, until);
         change.start();
         return change;
     }

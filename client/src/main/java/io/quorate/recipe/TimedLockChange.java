@@ -7,10 +7,9 @@ import io.quorate.model.Stat;
 import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// Acquires, extends or releases a lock that lasts until a time of day. The result is false if the
 /// lock is another's.
@@ -32,17 +31,17 @@ public final class TimedLockChange extends Recipe<Boolean> {
 
     private final Kind kind;
     private final String holder;
-    private final Instant now;
+    private final Predicate<String> hasPassed;
     private final byte[] until;
     private final MissingParents parents = new MissingParents(this, ZnodePath.parent(path), false, this::fail);
     private boolean mayHaveWritten;
 
-    TimedLockChange(Link link, Kind kind, String path, String holderId, Instant now, Instant until) {
+    TimedLockChange(Link link, Kind kind, String path, String holderId, Predicate<String> hasPassed, String until) {
         super(link, path);
         this.kind = kind;
         this.holder = path + "/" + HOLDER + holderId;
-        this.now = now;
-        this.until = until.toString().getBytes(UTF_8);
+        this.hasPassed = hasPassed;
+        this.until = until.getBytes(UTF_8);
     }
 
     public boolean mayHaveWritten() {
@@ -103,7 +102,7 @@ public final class TimedLockChange extends Recipe<Boolean> {
             } else {
                 succeed(false);
             }
-        } catch (DateTimeParseException ignored) {
+        } catch (IllegalArgumentException ignored) {
             fail(new RecipeFailure(
                     ErrorCode.BAD_ARGUMENTS.code(), path, "its data is not a time; delete it, or use another path"));
         }
@@ -112,9 +111,7 @@ public final class TimedLockChange extends Recipe<Boolean> {
     private boolean isFree(Response.Data lock) {
         byte[] time = lock.data();
         // A znode without data was created as the parent of another lock.
-        return time == null
-                || time.length == 0
-                || !Instant.parse(new String(time, UTF_8)).isAfter(now);
+        return time == null || time.length == 0 || hasPassed.test(new String(time, UTF_8));
     }
 
     /// Also deletes the children of holders that have not released the lock.

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import org.springframework.util.ClassUtils;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.context.ApplicationContext;
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.scheduling.config.TaskExecutionOutcome;
+import org.springframework.util.ClassUtils;
 
 /// The `@Scheduled` methods of an application. At a shutdown, Spring itself does not wait for those on
 /// virtual threads or on the application's own executor.
@@ -22,8 +22,10 @@ final class ScheduledJobs {
 
     ScheduledJobs(ApplicationContext context) {
         // Otherwise an older Spring would fail only when a leader has to stop.
-        if (!ClassUtils.isPresent("org.springframework.scheduling.config.TaskExecutionOutcome", ScheduledTask.class.getClassLoader())) {
-            throw new IllegalStateException("Quorate's starter needs Spring Boot 3.4 or later, not " + SpringBootVersion.getVersion());
+        if (!ClassUtils.isPresent(
+                "org.springframework.scheduling.config.TaskExecutionOutcome", ScheduledTask.class.getClassLoader())) {
+            throw new IllegalStateException(
+                    "Quorate's starter needs Spring Boot 3.4 or later, not " + SpringBootVersion.getVersion());
         }
         holders =
                 context.getBeansOfType(ScheduledTaskHolder.class, false, false).values();

@@ -4,11 +4,12 @@ import io.quorate.client.Coordinator;
 import io.quorate.client.Election;
 import io.quorate.client.Lease;
 import io.quorate.client.RequestException;
-import java.lang.System.Logger.Level;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.ApplicationContext;
@@ -23,7 +24,7 @@ import org.springframework.context.SmartLifecycle;
 /// a listener for the first, and return. Stop the work in a listener for the second, and return when
 /// it has stopped. If a listener for `Granted` throws an exception, this instance resigns.
 public final class Leadership implements SmartLifecycle, ApplicationContextAware, DisposableBean {
-    private static final System.Logger LOG = System.getLogger(Leadership.class.getName());
+    private static final Log LOG = LogFactory.getLog(Leadership.class);
     private static final long RETRY_SECONDS = 5;
 
     private final Coordinator coordinator;
@@ -170,7 +171,7 @@ public final class Leadership implements SmartLifecycle, ApplicationContextAware
                 setInterruptible(true);
                 return lead(election.campaign(id));
             } catch (RequestException e) {
-                LOG.log(Level.WARNING, "Cannot campaign in " + path + ", retrying: " + e.getMessage());
+                LOG.warn("Cannot campaign in " + path + ", retrying: " + e.getMessage());
                 return false;
             }
         }
@@ -178,7 +179,7 @@ public final class Leadership implements SmartLifecycle, ApplicationContextAware
         private boolean lead(Lease lease) throws InterruptedException {
             held = lease;
             try {
-                LOG.log(Level.INFO, "Leading " + path + " with token " + lease.fencingToken());
+                LOG.info("Leading " + path + " with token " + lease.fencingToken());
                 if (!publish(new Granted(Leadership.this, lease))) {
                     return false;
                 }
@@ -198,7 +199,7 @@ public final class Leadership implements SmartLifecycle, ApplicationContextAware
             try {
                 publish(new Revoked(Leadership.this, lease));
                 jobs.awaitWhile(() -> application.isClosed() ? lease.isValid() : System.nanoTime() - deadlineNanos < 0);
-                LOG.log(Level.INFO, "No longer leading " + path);
+                LOG.info("No longer leading " + path);
             } finally {
                 if (stopping && application.isClosed()) {
                     // For `destroy`, as executors may still run tasks.
@@ -215,7 +216,7 @@ public final class Leadership implements SmartLifecycle, ApplicationContextAware
                 application.publishEvent(event);
                 return true;
             } catch (RuntimeException e) {
-                LOG.log(Level.ERROR, "A listener for the leadership of " + path + " has failed", e);
+                LOG.error("A listener for the leadership of " + path + " has failed", e);
                 return false;
             }
         }

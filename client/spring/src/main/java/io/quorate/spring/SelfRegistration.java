@@ -3,11 +3,12 @@ package io.quorate.spring;
 import io.quorate.client.Registry;
 import io.quorate.client.RequestException;
 import io.quorate.client.ServiceInstance;
-import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.env.Environment;
@@ -15,7 +16,7 @@ import org.springframework.core.env.Environment;
 /// Keeps this instance in the registry. In the default phase, it starts after the web server and
 /// stops before it.
 final class SelfRegistration implements SmartLifecycle {
-    private static final System.Logger LOG = System.getLogger(SelfRegistration.class.getName());
+    private static final Log LOG = LogFactory.getLog(SelfRegistration.class);
     private static final long RETRY_MILLIS = 5000;
 
     private final Registry registry;
@@ -43,7 +44,7 @@ final class SelfRegistration implements SmartLifecycle {
                 wanted.port() != null ? wanted.port() : environment.getProperty("local.server.port", Integer.class);
         if (port == null) {
             // As in a test with a mock web environment.
-            LOG.log(Level.WARNING, "Not registering " + service + ": no web server runs; set quorate.registry.port");
+            LOG.warn("Not registering " + service + ": no web server runs; set quorate.registry.port");
             return;
         }
         String address = wanted.address() != null ? wanted.address() : ownAddress();
@@ -67,7 +68,7 @@ final class SelfRegistration implements SmartLifecycle {
                 try {
                     return registry.register(service, instance);
                 } catch (RequestException e) {
-                    LOG.log(Level.WARNING, "Cannot register " + service + ", retrying: " + e.getMessage());
+                    LOG.warn("Cannot register " + service + ", retrying: " + e.getMessage());
                     Thread.sleep(RETRY_MILLIS);
                 }
             }
@@ -95,7 +96,7 @@ final class SelfRegistration implements SmartLifecycle {
             }
             InetAddress host = InetAddress.getLocalHost();
             if (host.isLoopbackAddress()) {
-                LOG.log(Level.WARNING, "Other hosts cannot reach " + host + "; set quorate.registry.address");
+                LOG.warn("Other hosts cannot reach " + host + "; set quorate.registry.address");
             }
             return host.getHostAddress();
         } catch (UnknownHostException e) {

@@ -6,6 +6,7 @@ import io.quorate.model.SessionId;
 import io.quorate.model.ZnodePath;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /// All recipes of one client: starts them, and passes them what happens to the session.
 public final class Recipes {
@@ -30,6 +31,15 @@ public final class Recipes {
         GuardedRequest request = new GuardedRequest(holder, kind, path, data);
         request.begin();
         return request;
+    }
+
+    /// @param holderId unique for each acquisition
+    /// @param hasPassed throws an `IllegalArgumentException` for a text that is not a time
+    public TimedLockChange changeTimedLock(
+            TimedLockChange.Kind kind, String path, String holderId, Predicate<String> hasPassed, String until) {
+        TimedLockChange change = new TimedLockChange(link, kind, path, holderId, hasPassed, until);
+        change.start();
+        return change;
     }
 
     public HolderQuery queryHolder(String path) {

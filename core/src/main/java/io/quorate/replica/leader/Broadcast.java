@@ -107,7 +107,7 @@ public final class Broadcast implements Upstream {
         sessions = new GlobalSessions(settings, context.localSessions(), clock, renewals::onExpiryChanged);
         waiting = new WriteScheduler(
                 context, proposals.window(), write -> propose(write.forward(), write.from(), write.wasLocal()));
-        cleaner = new ContainerCleaner(settings.cleaner(), history, clock);
+        cleaner = new ContainerCleaner(context, proposals, this::deleteContainer);
         growth = new GrowthGuard(context);
         reconfiguration = new Reconfiguration(context);
         announced = new PeerCapabilities(Set.of(), 0, 0, settings.sessionGraceMillis())
@@ -464,7 +464,7 @@ public final class Broadcast implements Upstream {
         if (!inGracePeriod && TimeUnit.MILLISECONDS.toNanos(sessions.nextExpiryMillis()) <= now) {
             expireSessions();
         }
-        cleaner.pollDuePaths().forEach(this::deleteContainer);
+        cleaner.onTick();
         if (ping.isDue(now)) {
             ping.start(now, clock.ticksNanos(1) / 2);
             evenPing = !evenPing;

@@ -1,87 +1,82 @@
 package io.quorate.replica.leader;
 
-import io.quorate.operation.DeleteContainer;
+import io.quorate.model.Zxid;
 import io.quorate.replica.CleanerSettings;
-import io.quorate.replica.state.History;
-import io.quorate.replica.state.ReplicaClock;
-import io.quorate.tree.OrderedMap;
-import io.quorate.tree.Tree;
+import io.quorate.replica.state.ServerContext;
 import io.quorate.tree.Znode;
 import io.quorate.zab.timer.Timeout;
 import io.quorate.zab.timer.Timer;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/// Finds empty containers and expired TTL znodes. It scans them periodically and returns the candidates for
-/// deletion at a limited rate. Each instance serves one leader for one epoch.
+/// Deletes empty containers and expired TTL znodes as ZooKeeper does: periodically, at a limited rate. If that is too
+/// slow, {@link ContainerBacklog} deletes the rest. Each instance serves one leader for one epoch.
 final class ContainerCleaner {
-    private final CleanerSettings settings;
-    private final History history;
-    private final ReplicaClock clock;
+    private final ServerContext context;
+    private final OutstandingProposals proposals;
+    private final Consumer<String> deleter;
+    private final @Nullable ContainerBacklog backlog;
     private final long intervalNanos;
     private final long pauseNanos;
-    private final Queue<String> candidates = new ArrayDeque<>();
     private final Timer nextScan = new Timer(Timeout.CONTAINER_SCAN);
-    private final Timer nextDelete = new Timer(Timeout.CONTAINER_DELETE);
+    private final Timer nextStep = new Timer(Timeout.CONTAINER_DELETE);
 
-    ContainerCleaner(CleanerSettings settings, History history, ReplicaClock clock) {
-        this.settings = settings;
-        this.history = history;
-        this.clock = clock;
+    private @Nullable ContainerScan scan;
+    private Zxid scanStart = Zxid.ZERO;
+    private Zxid lastBatch = Zxid.ZERO;
+
+    /// @param deleter proposes the deletion of a path
+    ContainerCleaner(ServerContext context, OutstandingProposals proposals, Consumer<String> deleter) {
+        this.context = context;
+        this.proposals = proposals;
+        this.deleter = deleter;
+        CleanerSettings settings = context.settings().cleaner();
+        CleanerSettings.Backlog limits = settings.backlog();
+        backlog = limits == null ? null : new ContainerBacklog(context, limits, proposals, deleter);
         intervalNanos = TimeUnit.MILLISECONDS.toNanos(settings.checkIntervalMillis());
         pauseNanos = TimeUnit.MILLISECONDS.toNanos(settings.pauseMillis());
     }
 
     long wakeAtNanos() {
-        return candidates.isEmpty() ? nextDelete.postpone(nextScan.atNanos()) : nextDelete.atNanos();
+        long nanos = scan == null ? nextScan.atNanos() : nextStep.atNanos();
+        return backlog == null ? nanos : Math.min(nanos, backlog.wakeAtNanos());
     }
 
-    /// The paths to delete now. The first scan runs one interval after the epoch starts.
-    List<String> pollDuePaths() {
-        long now = clock.nowNanos();
+    /// The first scan runs one interval after the epoch starts.
+    void onTick() {
+        long now = context.clock().nowNanos();
         if (nextScan.isStopped()) {
             nextScan.start(now, intervalNanos);
-            nextDelete.start(now, 0);
         }
-        if (candidates.isEmpty() && nextScan.isDue(now)) {
-            scan();
+        if (scan == null && nextScan.isDue(now)) {
             nextScan.start(nextScan.postpone(now - intervalNanos), intervalNanos);
+            nextStep.start(now, 0);
+            scanStart = context.history().lastLogged();
+            scan = new ContainerScan(context);
         }
-        List<String> due = new ArrayList<>();
-        while (!candidates.isEmpty() && nextDelete.isDue(now)) {
-            String path = candidates.remove();
-            Znode znode = history.preparedTree().find(path);
-            // The znode may have changed since the scan.
-            if (znode != null && isDeletable(znode)) {
-                due.add(path);
-                nextDelete.start(now, pauseNanos);
+        if (scan != null && nextStep.isDue(now)) {
+            nextStep.start(now, ContainerScan.STEP_NANOS);
+            if (proposals.hasRoomAfter(lastBatch) && scan.step(ContainerScan.VISITS_PER_STEP, this::onDue)) {
+                scan = null;
             }
         }
-        return due;
-    }
-
-    private void scan() {
-        Tree tree = history.preparedTree();
-        scan(tree, tree.containers());
-        scan(tree, tree.ttls());
-    }
-
-    private void scan(Tree tree, OrderedMap<String, Boolean> paths) {
-        for (Map.Entry<String, Boolean> entry : paths) {
-            Znode znode = tree.find(entry.getKey());
-            if (znode != null && isDeletable(znode)) {
-                candidates.add(entry.getKey());
-            }
+        if (backlog != null) {
+            backlog.onTick();
         }
     }
 
-    /// By the leader's wall clock.
-    private boolean isDeletable(Znode znode) {
-        long ageMillis = clock.wallMillis() - znode.storedStat().mtime();
-        return ageMillis > DeleteContainer.maxAgeMillis(znode, settings.maxNeverUsedMillis());
+    private boolean onDue(String path, Znode znode) {
+        if (ContainerScan.lastChange(znode, context.history().lastLogged()).isAfter(scanStart)) {
+            // It is in use, or new: a scan that followed the new paths would never end.
+            return true;
+        }
+        deleter.accept(path);
+        if (pauseNanos == 0) {
+            lastBatch = context.history().lastLogged();
+            return true;
+        }
+        nextStep.start(context.clock().nowNanos(), pauseNanos);
+        return false;
     }
 }

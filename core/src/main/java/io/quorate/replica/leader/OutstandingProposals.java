@@ -83,6 +83,11 @@ public final class OutstandingProposals {
         return zxid.isAtMost(committed);
     }
 
+    /// Whether the leader may propose another batch of its own txns. Busy clients leave it one batch at a time.
+    boolean hasRoomAfter(Zxid lastBatch) {
+        return hasCommitted(lastBatch) || window.isMostlyFree();
+    }
+
     public int outstanding() {
         return outstanding.size();
     }

@@ -59,6 +59,10 @@ final class ProposalWindow {
         return outstanding < limit;
     }
 
+    boolean isMostlyFree() {
+        return outstanding < limit / 4;
+    }
+
     void onProposed(long cost) {
         newestCost = cost;
         outstanding += cost;

@@ -83,9 +83,13 @@ public final class History {
 
     /// On the leader, the state after all logged txns, durable or not. The next write is validated against it.
     public Tree preparedTree() {
+        return draft.open(newestTree());
+    }
+
+    /// The content of {@link #preparedTree}, for reading only, which costs no allocation.
+    public Tree newestTree() {
         Entry last = pending.peekLast();
-        return draft.open(
-                last == null || last.applied() == null ? tree : last.applied().tree());
+        return last == null || last.applied() == null ? tree : last.applied().tree();
     }
 
     /// The znodes of the newest state will probably be read after later txns: a batch has ended, and so a commit is

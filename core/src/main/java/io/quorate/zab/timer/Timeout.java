@@ -80,7 +80,7 @@ public enum Timeout {
     HANDOVER,
     /// `znode.container.checkIntervalMs`. The leader looks for empty containers and expired TTL znodes.
     CONTAINER_SCAN,
-    /// A minute divided by `znode.container.maxPerMinute`. The next of them is deleted.
+    /// A minute divided by `znode.container.maxPerMinute`. The next of them is deleted, or a scan goes on.
     CONTAINER_DELETE,
 
     // ---- in several roles

@@ -4,6 +4,7 @@ import io.quorate.model.ServerId;
 import io.quorate.operation.MemoryLimit;
 import io.quorate.operation.WriteSettings;
 import io.quorate.replica.CleanerSettings;
+import io.quorate.replica.CleanerSettings.Backlog;
 import io.quorate.runtime.configuration.ServerConfig.Znodes;
 import io.quorate.tree.TtlForms;
 
@@ -17,10 +18,12 @@ final class ZnodesSection {
 
     private static final long MIN_MEMORY_LIMIT_BYTES = 1 << 20;
 
+    private static final String CHECK_INTERVAL = "znode.container.checkIntervalMs";
+    private static final String MAX_PER_MINUTE = "znode.container.maxPerMinute";
+
     private ZnodesSection() {}
 
     static Znodes read(ConfigValues values, ServerId self) throws InvalidConfigException {
-        CleanerSettings defaults = CleanerSettings.DEFAULT;
         boolean extended = values.propertyFlag("extendedTypesEnabled", false);
         boolean emulated = values.propertyFlag("emulate353TTLNodes", false);
         if (extended) {
@@ -37,26 +40,33 @@ final class ZnodesSection {
                         values.propertyFlag("enforceQuota", false),
                         values.flag("extensionOperations", false),
                         StorageSection.digests(values)),
-                new CleanerSettings(
-                        values.propertyNumber(
-                                "znode.container.checkIntervalMs",
-                                defaults.checkIntervalMillis(),
-                                1,
-                                "milliseconds, at least 1"),
-                        values.propertyNumber(
-                                "znode.container.maxPerMinute",
-                                defaults.maxPerMinute(),
-                                1,
-                                "a number of znodes, at least 1"),
-                        Math.max(
-                                0,
-                                values.propertyLong(
-                                        "znode.container.maxNeverUsedIntervalMs",
-                                        defaults.maxNeverUsedMillis(),
-                                        Long.MIN_VALUE,
-                                        "milliseconds, or 0 for no limit"))),
+                cleaner(values),
                 extended && emulated ? TtlForms.MARKED_OR_NEGATIVE : TtlForms.MARKED,
                 memoryLimitBytes(values));
+    }
+
+    private static CleanerSettings cleaner(ConfigValues values) {
+        CleanerSettings defaults = CleanerSettings.DEFAULT;
+        int intervalMillis =
+                values.propertyNumber(CHECK_INTERVAL, defaults.checkIntervalMillis(), 1, "milliseconds, at least 1");
+        int perMinute =
+                values.propertyNumber(MAX_PER_MINUTE, defaults.maxPerMinute(), 1, "a number of znodes, at least 1");
+        long neverUsedMillis = values.propertyLong(
+                "znode.container.maxNeverUsedIntervalMs",
+                defaults.maxNeverUsedMillis(),
+                Long.MIN_VALUE,
+                "milliseconds, or 0 for no limit");
+        Backlog backlog =
+                isSet(values, CHECK_INTERVAL) ? Backlog.DEFAULT.withIntervalMillis(intervalMillis) : Backlog.DEFAULT;
+        return new CleanerSettings(
+                intervalMillis,
+                perMinute,
+                Math.max(0, neverUsedMillis),
+                isSet(values, MAX_PER_MINUTE) ? null : backlog);
+    }
+
+    private static boolean isSet(ConfigValues values, String key) {
+        return ConfigValues.inRange(values.property(key, ""), 1, Integer.MAX_VALUE) != null;
     }
 
     static long defaultMemoryLimitBytes() {

@@ -58,6 +58,18 @@ class ZnodesSectionTest {
                 .isEqualTo(new CleanerSettings(500, 600, 3_000_000_000L));
     }
 
+    @Test
+    void aKeyThatIsSetToItsDefaultAlsoLimitsTheDeletionOfABacklog() throws Exception {
+        assertThat(read(Map.of("znode.container.maxPerMinute", "10000"), 1)
+                        .cleaner()
+                        .backlog())
+                .isNull();
+        assertThat(read(Map.of("znode.container.checkIntervalMs", "60000"), 1)
+                        .cleaner()
+                        .backlog())
+                .isEqualTo(CleanerSettings.Backlog.DEFAULT.withIntervalMillis(60_000));
+    }
+
     @ParameterizedTest
     @CsvSource(textBlock = """
             znode.container.checkIntervalMs,        0

@@ -57,6 +57,9 @@ final class ServerProcess {
 
     private static final int REMOVALS_PER_MINUTE = 1200;
 
+    /// Two due znodes are a backlog, so that storms reach both ways of deleting.
+    private static final CleanerSettings.Backlog BACKLOG = new CleanerSettings.Backlog(1, 100, 250);
+
     private static final int MANY_TXNS = 500;
     private static final double LOG_FACTOR = 20;
 
@@ -147,7 +150,7 @@ final class ServerProcess {
                 AUTHENTICATION,
                 new WriteSettings(
                         true, true, setting.extensions(), true, setting.others().maxDepth()),
-                new CleanerSettings(CLEANER_INTERVAL_MILLIS, REMOVALS_PER_MINUTE, MAX_NEVER_USED_MILLIS),
+                new CleanerSettings(CLEANER_INTERVAL_MILLIS, REMOVALS_PER_MINUTE, MAX_NEVER_USED_MILLIS, BACKLOG),
                 new MembershipSettings(setting.membership().reconfigurable(), false, observers(setting)),
                 setting.failover(),
                 new GuardSettings(

@@ -51,7 +51,7 @@ public final class BenchmarkMain implements Callable<Integer> {
     @Option(
             names = "--all",
             description = "Runs all workloads, which takes about an hour. Without --all and --only, the default run"
-                    + " measures the figures of docs/performance.md in about 35 minutes.")
+                    + " measures the figures of docs/performance.md in about 40 minutes.")
     private boolean all;
 
     @Option(names = "--list", description = "Lists the workloads and exits.")
@@ -86,7 +86,7 @@ public final class BenchmarkMain implements Callable<Integer> {
     @Option(
             names = "--seconds",
             paramLabel = "N",
-            description = "Seconds per measurement, 1 to 60 (default: 2; in the default run, 1 or 2).")
+            description = "Seconds per measurement, 1 to 600 (default: 2; in the default run, 1 or 2).")
     private @Nullable Integer seconds;
 
     @Option(
@@ -209,7 +209,7 @@ public final class BenchmarkMain implements Callable<Integer> {
     }
 
     private List<Step> paced(List<Step> chosen) throws InvalidOption {
-        checkRange("--seconds", seconds, 1, 60);
+        checkRange("--seconds", seconds, 1, 600);
         checkRange("--rounds", rounds, 1, 50);
         checkRange("--warmup", warmUpSeconds, 1, 60);
         checkRange("--threads", threads, 1, 64);

@@ -52,6 +52,12 @@ final class Overview {
 
     private static final List<Line> RECIPES = List.of(
             new Line("lock: handovers per second", "recipe-lock", OPERATIONS),
+            new Line("200 threads in 4 processes: handovers per second", "recipe-threads", OPERATIONS),
+            new Line("the same, Curator behind a local lock", "recipe-threads-gated", OPERATIONS),
+            new Line("one lock per key: locks per second", "recipe-keys", OPERATIONS),
+            new Line("one lock per key: most znodes", "recipe-keys", Quantity.PEAK_ZNODES),
+            new Line("Curator on Quorate, one lock per key: locks per second", "recipe-keys-curator", OPERATIONS),
+            new Line("Curator on Quorate, one lock per key: most znodes", "recipe-keys-curator", Quantity.PEAK_ZNODES),
             new Line("registry: until all views are right, ms", "recipe-registry-small", TIME));
 
     private static final List<Line> MEMORY = List.of(

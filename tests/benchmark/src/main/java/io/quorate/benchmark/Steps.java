@@ -15,8 +15,10 @@ import static io.quorate.benchmark.workload.Traffic.SET_10K;
 
 import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.ensemble.Fault;
+import io.quorate.benchmark.recipes.Library;
 import io.quorate.benchmark.workload.ClientLayout;
 import io.quorate.benchmark.workload.FixedRateLoad;
+import io.quorate.benchmark.workload.KeyLocks;
 import io.quorate.benchmark.workload.LeaderFault;
 import io.quorate.benchmark.workload.Memory;
 import io.quorate.benchmark.workload.NoisyClient;
@@ -36,7 +38,7 @@ final class Steps {
     private static final EnsembleSpec STANDALONE_8_CORES = STANDALONE.withProcessors(8);
     private static final EnsembleSpec ENSEMBLE_8_CORES = ENSEMBLE.withProcessors(8);
 
-    /// `quorate bench` without options: the figures of `performance.md`, within 35 minutes on two processors.
+    /// `quorate bench` without options: the figures of `performance.md`, within 40 minutes on two processors.
     ///
     /// New servers are warmed up four times as long as a step says. A step has a short warm-up only if
     /// those before have run the same requests, or if it does not depend on the speed of the code. Writes
@@ -73,7 +75,7 @@ final class Steps {
             new Step("failover-killed", 3, 1, 4, new LeaderFault(Fault.KILLED)),
             new Step("failover-frozen", 3, 1, 4, new LeaderFault(Fault.FROZEN)),
             // New servers and clients for each step.
-            new Step("recipe-lock", 3, 2, 6, Recipe.LOCK),
+            new Step("recipe-lock", 3, 2, 8, Recipe.LOCK),
             new Step("recipe-registry-small", 3, 2, 3, Recipe.REGISTRY),
             // After the restarts, the server needs a whole warm-up.
             new Step("restart", 3, 1, 1, new Restart(LARGE_TREE)),
@@ -92,6 +94,10 @@ final class Steps {
             new Step("sessions-20", new Sessions(20)),
             new Step("ensemble-set-30x20-spread", load(SET, 30, 20, ENSEMBLE, SPREAD)),
             new Step("ensemble-set-1-follower", load(SET, 1, 1, ENSEMBLE, FOLLOWER)),
+            new Step("recipe-threads", Recipe.THREADS),
+            new Step("recipe-threads-gated", Recipe.THREADS_GATED),
+            new Step("recipe-keys", new KeyLocks(Library.QUORATE)),
+            new Step("recipe-keys-curator", new KeyLocks(Library.CURATOR)),
             new Step("noisy-three-none", new NoisyClient(Noise.NONE, EnsembleSpec.ENSEMBLE)),
             new Step("noisy-one-none", new NoisyClient(Noise.NONE, EnsembleSpec.STANDALONE)),
             new Step("noisy-three-lists", new NoisyClient(Noise.LISTS, EnsembleSpec.ENSEMBLE)),

@@ -18,7 +18,7 @@ public final class FourLetterWord {
     }
 
     /// The value of the first line `name: value`.
-    static Optional<String> field(String reply, String name) {
+    public static Optional<String> field(String reply, String name) {
         return reply.lines()
                 .filter(line -> line.startsWith(name + ": "))
                 .map(line -> line.substring(name.length() + 1).strip())

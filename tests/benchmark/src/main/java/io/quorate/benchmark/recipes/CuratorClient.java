@@ -28,12 +28,10 @@ final class CuratorClient implements RecipeClient {
     private static final InstanceSerializer<Void> JSON = new JsonInstanceSerializer<>(Void.class);
 
     private final CuratorFramework curator;
-    private final Mutex mutex;
     private final ServiceDiscovery<Void> discovery;
 
     private CuratorClient(CuratorFramework curator) {
         this.curator = curator;
-        mutex = new Mutex(curator);
         discovery = ServiceDiscoveryBuilder.builder(Void.class)
                 .client(curator)
                 .basePath(REGISTRY)
@@ -62,27 +60,28 @@ final class CuratorClient implements RecipeClient {
         return client;
     }
 
-    private static final class Mutex extends InterProcessMutex {
+    private static final class NumberedMutex extends InterProcessMutex implements Mutex {
         private static final int SEQUENCE_DIGITS = 10;
 
-        Mutex(CuratorFramework curator) {
-            super(curator, LOCK);
+        NumberedMutex(CuratorFramework curator, String path) {
+            super(curator, path);
         }
 
-        long sequenceNumber() {
-            String path = getLockPath();
-            return Long.parseLong(path, path.length() - SEQUENCE_DIGITS, path.length(), 10);
+        @Override
+        public void hold(LongConsumer section) throws Exception {
+            acquire();
+            try {
+                String path = getLockPath();
+                section.accept(Long.parseLong(path, path.length() - SEQUENCE_DIGITS, path.length(), 10));
+            } finally {
+                release();
+            }
         }
     }
 
     @Override
-    public void withLock(LongConsumer section) throws Exception {
-        mutex.acquire();
-        try {
-            section.accept(mutex.sequenceNumber());
-        } finally {
-            mutex.release();
-        }
+    public Mutex lock(String path) {
+        return new NumberedMutex(curator, path);
     }
 
     @Override

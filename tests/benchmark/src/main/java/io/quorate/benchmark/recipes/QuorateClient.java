@@ -9,18 +9,15 @@ import io.quorate.client.ServiceInstance;
 import io.quorate.client.View;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /// A session of our own recipes.
 final class QuorateClient implements RecipeClient {
     private final Coordinator coordinator;
-    private final Lock lock;
     private final List<Registration> registrations = new CopyOnWriteArrayList<>();
 
     private QuorateClient(Coordinator coordinator) {
         this.coordinator = coordinator;
-        lock = coordinator.lock(LOCK);
     }
 
     static QuorateClient connect(String server) throws InterruptedException {
@@ -31,10 +28,13 @@ final class QuorateClient implements RecipeClient {
     }
 
     @Override
-    public void withLock(LongConsumer section) throws InterruptedException {
-        try (Lease lease = lock.acquire()) {
-            section.accept(lease.fencingToken());
-        }
+    public Mutex lock(String path) {
+        Lock lock = coordinator.lock(path);
+        return section -> {
+            try (Lease lease = lock.acquire()) {
+                section.accept(lease.fencingToken());
+            }
+        };
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.quorate.benchmark.recipes;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -26,11 +27,25 @@ interface RecipeClient extends AutoCloseable {
         ///
         /// @param number distributes the clients evenly over the servers
         RecipeClient connect(int number) throws Exception;
+
+        default List<RecipeClient> connectMany(int count) throws Exception {
+            var clients = new ArrayList<RecipeClient>();
+            for (int number = 0; number < count; number++) {
+                clients.add(connect(number));
+            }
+            return clients;
+        }
     }
 
-    /// Acquires the lock, runs the section, and releases the lock. The section gets the position in the lock's queue,
-    /// which must rise from holder to holder.
-    void withLock(LongConsumer section) throws Exception;
+    @FunctionalInterface
+    interface Mutex {
+        /// Acquires the lock, runs the section, and releases the lock. The section gets a token, which must rise from
+        /// holder to holder.
+        void hold(LongConsumer section) throws Exception;
+    }
+
+    /// Each thread takes its own object: Curator wakes all threads that share one.
+    Mutex lock(String path);
 
     /// Registers an instance until this client is closed.
     void register(Instance instance) throws Exception;

@@ -8,14 +8,16 @@ import io.quorate.benchmark.load.QuietClient;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
 /// The process of a {@link Scenario}, which a {@link ScenarioProcess} controls.
 ///
-/// The arguments are a {@link Library}, the servers with commas between them, and `lock CONTENDERS`,
-/// `registry INSTANCES CONSUMERS`, or `quiet` for a {@link QuietClient}, which uses no library. Each line of input is a
-/// duration in milliseconds, and is answered by a line with the result.
+/// The arguments are a {@link Library}, the servers with commas between them, and `lock SESSIONS THREADS ADMITTED
+/// PROCESSES FILE`, `keys SESSIONS THREADS`, `registry INSTANCES CONSUMERS`, or `quiet` for a {@link QuietClient},
+/// which
+/// uses no library. Each line of input is a duration in milliseconds, and is answered by a line with the result.
 public final class ScenarioMain {
     /// Distinguishes replies from the output of the JVM's own options.
     static final String REPLY = "reply ";
@@ -50,8 +52,17 @@ public final class ScenarioMain {
         }
         RecipeClient.Connector connector = Library.valueOf(arguments.getFirst()).connector(servers);
         int size = Integer.parseInt(arguments.get(3));
-        return arguments.get(2).equals("lock")
-                ? new LockContest(connector, size)
-                : new RegistryRestart(connector, servers.getFirst(), size, Integer.parseInt(arguments.get(4)));
+        int users = Integer.parseInt(arguments.get(4));
+        return switch (arguments.get(2)) {
+            case "lock" ->
+                new LockContest(
+                        connector.connectMany(size),
+                        users,
+                        Integer.parseInt(arguments.get(5)),
+                        Integer.parseInt(arguments.get(6)),
+                        Path.of(arguments.get(7)));
+            case "keys" -> new LockPerKey(connector.connectMany(size), users);
+            default -> new RegistryRestart(connector, servers.getFirst(), size, users);
+        };
     }
 }

@@ -17,11 +17,9 @@ import java.util.stream.Stream;
 
 /// Starts a {@link ScenarioMain} and asks it for measurements. Its JVM also gets the user's `CLIENT_JVMFLAGS`.
 public final class ScenarioProcess implements AutoCloseable {
-    /// The heap holds the views of all consumers. Without a provider, the libraries log nothing.
+    /// Without a provider, the libraries log nothing.
     private static final List<String> OPTIONS = List.of(
             "-XX:+UseParallelGC",
-            "-Xms2g",
-            "-Xmx2g",
             "-XX:+ExitOnOutOfMemoryError",
             "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
             "-Dslf4j.internal.verbosity=WARN",
@@ -51,6 +49,9 @@ public final class ScenarioProcess implements AutoCloseable {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(OPTIONS);
+        // A registry's heap holds the views of all consumers. For a lock, up to eight processes run at once.
+        String heap = scenario.getFirst().equals("lock") ? "256m" : "2g";
+        command.addAll(List.of("-Xms" + heap, "-Xmx" + heap));
         Stream.of(System.getenv().getOrDefault("CLIENT_JVMFLAGS", "").split("\\s+", -1))
                 .filter(flag -> !flag.isEmpty())
                 .forEach(command::add);
@@ -62,10 +63,16 @@ public final class ScenarioProcess implements AutoCloseable {
         return started;
     }
 
-    /// @param duration the length of the measurement, unless the scenario has its own
-    public Measurement measure(Duration duration) throws IOException {
-        begin(duration);
-        return result(Measurement.class);
+    /// Measures in all processes at once.
+    public static Measurement measure(List<ScenarioProcess> processes, Duration duration) throws IOException {
+        for (ScenarioProcess process : processes) {
+            process.begin(duration);
+        }
+        Measurement sum = processes.getFirst().result(Measurement.class);
+        for (ScenarioProcess process : processes.subList(1, processes.size())) {
+            sum = sum.plus(process.result(Measurement.class));
+        }
+        return sum;
     }
 
     /// Starts a measurement and does not wait.

@@ -9,8 +9,10 @@ import io.quorate.benchmark.recipes.Library;
 import io.quorate.benchmark.recipes.ScenarioProcess;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The running servers of one implementation. There is at most one ensemble at a time.
@@ -22,7 +24,7 @@ public final class Deployment {
 
     private @Nullable Ensemble running;
     private @Nullable EnsembleSpec spec;
-    private @Nullable ScenarioProcess clients;
+    private final List<ScenarioProcess> clients = new ArrayList<>();
     private String version = "";
     private int numbers;
 
@@ -77,17 +79,20 @@ public final class Deployment {
     }
 
     /// Replaces the running servers with new ones, and starts clients that stay connected until {@link #discard}.
-    void startClients(EnsembleSpec wanted, Library library, List<String> scenario) throws IOException {
+    void startClients(EnsembleSpec wanted, Library library, List<String> scenario, int count) throws IOException {
         discard();
         List<String> addresses = servers(wanted).followersFirst().stream()
                 .map(server -> server.address().getHostString() + ":"
                         + server.address().getPort())
-                .toList();
-        clients = ScenarioProcess.start(library, addresses, scenario, processes.newPath("clients"));
+                .collect(Collectors.toCollection(ArrayList::new));
+        while (clients.size() < count) {
+            clients.add(ScenarioProcess.start(library, addresses, scenario, processes.newPath("clients")));
+            Collections.rotate(addresses, -1);
+        }
     }
 
-    ScenarioProcess clients() {
-        return Objects.requireNonNull(clients, "no clients were started");
+    List<ScenarioProcess> clients() {
+        return clients;
     }
 
     /// The path for a new file on the servers' disk. The file is removed at the end of the run.
@@ -104,10 +109,8 @@ public final class Deployment {
 
     /// Kills the running servers, if any, and their clients, and removes their data.
     public void discard() {
-        if (clients != null) {
-            clients.close();
-        }
-        clients = null;
+        clients.forEach(ScenarioProcess::close);
+        clients.clear();
         if (running != null) {
             running.discard();
         }

@@ -61,7 +61,7 @@ public record NoisyClient(Noise noise, EnsembleSpec spec) implements Workload {
 
     @Override
     public void warmUp(Deployment deployment, Duration duration) throws IOException {
-        deployment.startClients(spec, Library.QUORATE, List.of("quiet"));
+        deployment.startClients(spec, Library.QUORATE, List.of("quiet"), 1);
         var creates = new Script(Stream.concat(Stream.of(QuietClient.PATH, PARENT), children().stream())
                 .map(Znodes::create)
                 .iterator());
@@ -96,11 +96,11 @@ public record NoisyClient(Noise noise, EnsembleSpec spec) implements Workload {
             one.sync();
             one.closeSessions();
         }
-        deployment.clients().begin(duration);
+        deployment.clients().getFirst().begin(duration);
         pause(QuietClient.LEAD);
         CompletableFuture<Double> named = timesCondition ? condition.secondsUntilNamed(duration) : null;
         LoadStats load = load(servers, deployment.generatorThreads(), duration);
-        QuietClient.Result quiet = deployment.clients().result(QuietClient.Result.class);
+        QuietClient.Result quiet = deployment.clients().getFirst().result(QuietClient.Result.class);
 
         var figures = new EnumMap<Quantity, Double>(Quantity.class);
         figures.put(Quantity.OPERATIONS, load.operations() * 1e9 / Math.max(1, load.elapsedNanos()));

@@ -40,6 +40,9 @@ public enum Quantity {
     LOST_SESSIONS("sessions lost", "Sessions that a quiet client loses"),
     /// Infinite if the measurement ends first.
     NAMED("s until named", "Time until a condition names the noisy client, s"),
+    EARLY_ZNODES("znodes early", "Most znodes in the first tenth of the time"),
+    PEAK_ZNODES("znodes peak", "Most znodes"),
+    END_ZNODES("znodes end", "Znodes at the end"),
     HEAP("live heap B each", "Live heap, bytes"),
     RESIDENT("RSS MB each", "Resident memory (RSS) of a server, MB"),
     /// Divides each shared page among the processes that map it.

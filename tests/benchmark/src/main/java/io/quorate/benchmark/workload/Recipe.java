@@ -7,25 +7,36 @@ import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.load.LoadFailure;
 import io.quorate.benchmark.recipes.Library;
 import io.quorate.benchmark.recipes.Measurement;
+import io.quorate.benchmark.recipes.ScenarioProcess;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A lock or a registry, used through real client libraries on three servers. The servers and the clients are new for
 /// each workload, and stay for all of its rounds.
 public enum Recipe implements Workload {
     LOCK,
+    THREADS,
+    /// Helps Curator as an application can: a local lock admits one thread per process.
+    THREADS_GATED,
     REGISTRY;
 
     private static final int CONTENDERS = 100;
+    private static final int PROCESSES = 4;
+    private static final int THREADS_EACH = 50;
     private static final int INSTANCES = 1000;
     private static final int CONSUMERS = 50;
 
     /// All four JVMs have just started.
     private static final int WARM_UP_FACTOR = 4;
+
+    /// The JVM optimizes a method after up to 15,000 calls, and a lock may be handed over only 150 times per second.
+    private static final int LOCK_WARM_UP_FACTOR = 15;
 
     private static final Duration WARM_UP_SLICE = Duration.ofSeconds(2);
 
@@ -33,6 +44,10 @@ public enum Recipe implements Workload {
     public String description() {
         String work = switch (this) {
             case LOCK -> String.format("handovers of one lock among %d contenders", CONTENDERS);
+            case THREADS, THREADS_GATED ->
+                String.format(
+                        "handovers of one lock among %d threads in %d processes%s",
+                        PROCESSES * THREADS_EACH, PROCESSES, this == THREADS ? "" : ", Curator behind a local lock");
             case REGISTRY -> String.format("a tenth of %,d instances restart, %d consumers", INSTANCES, CONSUMERS);
         };
         return work + ", 3 servers; our recipes on Quorate, Curator on ZooKeeper";
@@ -47,22 +62,26 @@ public enum Recipe implements Workload {
     @Override
     public void warmUp(Deployment deployment, Duration duration) throws IOException {
         Library library = deployment.candidate() instanceof ServerUnderTest.Apache ? Library.CURATOR : Library.QUORATE;
-        deployment.startClients(EnsembleSpec.ENSEMBLE, library, scenario());
-        long end = System.nanoTime() + WARM_UP_FACTOR * duration.toNanos();
+        int processes = this == THREADS || this == THREADS_GATED ? PROCESSES : 1;
+        deployment.startClients(EnsembleSpec.ENSEMBLE, library, scenario(library, deployment.newFile()), processes);
+        long end = System.nanoTime() + (this == REGISTRY ? WARM_UP_FACTOR : LOCK_WARM_UP_FACTOR) * duration.toNanos();
         while (System.nanoTime() - end < 0) {
             Map<String, Long> errors =
-                    deployment.clients().measure(WARM_UP_SLICE).errors();
+                    ScenarioProcess.measure(deployment.clients(), WARM_UP_SLICE).errors();
             if (!errors.isEmpty()) {
                 throw new LoadFailure("errors during the warm-up: " + errors);
             }
         }
     }
 
-    private List<String> scenario() {
-        return switch (this) {
-            case LOCK -> List.of("lock", Integer.toString(CONTENDERS));
-            case REGISTRY -> List.of("registry", Integer.toString(INSTANCES), Integer.toString(CONSUMERS));
+    private List<String> scenario(Library library, Path counters) {
+        int admitted = this == THREADS_GATED && library == Library.CURATOR ? 1 : THREADS_EACH;
+        Stream<Object> words = switch (this) {
+            case LOCK -> Stream.of("lock", CONTENDERS, CONTENDERS, CONTENDERS, 1, counters);
+            case THREADS, THREADS_GATED -> Stream.of("lock", 1, THREADS_EACH, admitted, PROCESSES, counters);
+            case REGISTRY -> Stream.of("registry", INSTANCES, CONSUMERS);
         };
+        return words.map(String::valueOf).toList();
     }
 
     @Override
@@ -70,17 +89,17 @@ public enum Recipe implements Workload {
         Ensemble servers = deployment.servers(EnsembleSpec.ENSEMBLE);
         Optional<ClientTraffic> before = ClientTraffic.now(servers.addresses());
         long cpuBefore = servers.cpuNanos();
-        Measurement measured = deployment.clients().measure(duration);
+        Measurement measured = ScenarioProcess.measure(deployment.clients(), duration);
         long serverCpuNanos = servers.cpuNanos() - cpuBefore;
         Optional<ClientTraffic.Bytes> bytes =
                 ClientTraffic.now(servers.addresses()).flatMap(after -> before.map(after::since));
         return outcome(measured, serverCpuNanos, bytes);
     }
 
-    private Outcome outcome(Measurement measured, long serverCpuNanos, Optional<ClientTraffic.Bytes> bytes) {
+    Outcome outcome(Measurement measured, long serverCpuNanos, Optional<ClientTraffic.Bytes> bytes) {
         var figures = new EnumMap<Quantity, Double>(Quantity.class);
         switch (this) {
-            case LOCK -> {
+            case LOCK, THREADS, THREADS_GATED -> {
                 double handovers = (double) measured.operations();
                 figures.put(Quantity.OPERATIONS, 1e9 / measured.nanosPerOperation());
                 figures.put(Quantity.SERVER_CPU, serverCpuNanos / 1e3 / handovers);

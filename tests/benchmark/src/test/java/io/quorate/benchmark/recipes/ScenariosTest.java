@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.function.LongConsumer;
+import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,7 +48,7 @@ final class ScenariosTest {
     @ParameterizedTest
     @EnumSource
     void everyContenderGetsTheLock(Library library) throws Exception {
-        try (var contest = new LockContest(connector(library), 3)) {
+        try (var contest = new LockContest(connector(library).connectMany(2), 3, 3, 1, directory.resolve("counters"))) {
             Measurement measured = contest.measure(BRIEF);
             assertThat(measured.errors()).isEmpty();
             assertThat(measured.operations()).isGreaterThan(3);
@@ -81,11 +81,24 @@ final class ScenariosTest {
 
     @Test
     void aLockThatExcludesNothingFailsTheMeasurement() throws Exception {
-        try (var contest = new LockContest(_ -> new NoLock(), 4)) {
-            Eventually.passes(
-                    "the holders overlap",
-                    () -> assertThat(contest.measure(BRIEF).errors())
-                            .containsKeys(LockContest.OVERLAP, LockContest.OUT_OF_ORDER));
+        Path file = directory.resolve("counters");
+        // Each has one thread, so only the file can show an overlap.
+        try (var one = new LockContest(List.of(new NoLock()), 1, 1, 2, file);
+                var other = new LockContest(List.of(new NoLock()), 1, 1, 2, file);
+                var executor = Executors.newSingleThreadExecutor()) {
+            Eventually.passes("the holders overlap", () -> {
+                var measured = executor.submit(() -> other.measure(BRIEF));
+                assertThat(one.measure(BRIEF).plus(measured.get()).errors())
+                        .containsKeys(LockContest.OVERLAP, LockContest.OUT_OF_ORDER);
+            });
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void everyThreadLocksAKey(Library library) throws Exception {
+        try (var keys = new LockPerKey(connector(library).connectMany(1), 3)) {
+            assertThat(keys.measure(BRIEF).operations()).isGreaterThanOrEqualTo(3);
         }
     }
 
@@ -94,9 +107,13 @@ final class ScenariosTest {
     void aProcessMeasuresOnRequestAndReportsItsFailure() throws Exception {
         List<String> servers = List.of(server.address());
         Path log = directory.resolve("log");
-        try (var process = ScenarioProcess.start(Library.QUORATE, servers, List.of("lock", "2"), log)) {
-            assertThat(process.measure(BRIEF).operations()).isGreaterThan(2);
-            assertThat(process.measure(BRIEF).errors()).isEmpty();
+        List<String> lock = List.of(
+                "lock", "2", "2", "2", "1", directory.resolve("counters").toString());
+        try (var process = ScenarioProcess.start(Library.QUORATE, servers, lock, log)) {
+            assertThat(ScenarioProcess.measure(List.of(process), BRIEF).operations())
+                    .isGreaterThan(2);
+            assertThat(ScenarioProcess.measure(List.of(process), BRIEF).errors())
+                    .isEmpty();
         }
         assertThatThrownBy(() -> ScenarioProcess.start(Library.QUORATE, servers, List.of("lock", "many"), log))
                 .isInstanceOf(LoadFailure.class)
@@ -105,8 +122,8 @@ final class ScenariosTest {
 
     private static final class NoLock implements RecipeClient {
         @Override
-        public void withLock(LongConsumer section) {
-            section.accept(0);
+        public Mutex lock(String path) {
+            return section -> section.accept(0);
         }
 
         @Override

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Checks the committed queues against the waiters: their order, their number of znodes, and whom a release wakes.
+/// Checks the committed queues against the waiters: their order, their number of znodes, and their wake-ups.
 final class QueueChecker {
     private final Stage stage;
     private final Collection<Attempt> attempts;

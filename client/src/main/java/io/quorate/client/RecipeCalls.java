@@ -141,6 +141,10 @@ final class RecipeCalls {
         if (!(cause instanceof RecipeFailure failure)) {
             return new IllegalStateException("a recipe has failed unexpectedly", cause);
         }
+        if (failure.code() == Failure.NO_AUTH.code()) {
+            // Other errors, such as a missing znode, can be normal for an application.
+            runner.report(failure);
+        }
         String path = chroot.inward(failure.path());
         return switch (failure.code()) {
             case RecipeFailure.CLOSED -> new IllegalStateException("the coordinator is closed");

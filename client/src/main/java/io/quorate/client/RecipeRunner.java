@@ -5,6 +5,7 @@ import io.quorate.model.EventType;
 import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
+import io.quorate.recipe.Contender;
 import io.quorate.recipe.Environment;
 import io.quorate.recipe.RecipeFailure;
 import io.quorate.recipe.Recipes;
@@ -226,6 +227,21 @@ final class RecipeRunner implements Environment, Session.Listener {
     public void report(RecipeFailure failure) {
         String path = settings.servers().chroot().inward(failure.path());
         report(new RequestException(failure.code(), path, failure.getMessage()));
+    }
+
+    @Override
+    public void onLeaseEnded(String path, Contender.End reason) {
+        String why = switch (reason) {
+            case RELEASED, CLOSED -> null;
+            case TIMED_OUT -> "no server has renewed it in time, or this process was paused";
+            case ZNODE_DELETED -> "its znode was deleted";
+            case SESSION_ENDED -> "its session has ended";
+        };
+        if (why != null) {
+            log.warn(
+                    CoordinatorLog.Topic.LEASE,
+                    "Lost the lease of " + settings.servers().chroot().inward(path) + ": " + why);
+        }
     }
 
     /// Counts and logs the failure of a recipe.

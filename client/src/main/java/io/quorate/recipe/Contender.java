@@ -27,6 +27,9 @@ public final class Contender {
     /// The guarded requests without a result.
     final Set<GuardedRequest> guarded = new LinkedHashSet<>(0);
 
+    /// Whether its server may lack what the previous holder has written through another session.
+    boolean mayLag;
+
     private final LocalQueue queue;
     private final CompletableFuture<Boolean> result = new CompletableFuture<>();
     private final CompletableFuture<End> end = new CompletableFuture<>();
@@ -34,6 +37,7 @@ public final class Contender {
     /// Null until the lease is granted.
     private @Nullable Place place;
 
+    private long token;
     private @Nullable CompletableFuture<Void> left;
 
     Contender(Link link, LocalQueue queue, LockSpec lock, boolean waits) {
@@ -50,9 +54,9 @@ public final class Contender {
         return result;
     }
 
-    /// The zxid that created the znode of the lease. The order of the queue is that of these zxids.
+    /// At least the zxid that created the znode of the lease, and below that of the next contender.
     public long token() {
-        return place().token();
+        return token;
     }
 
     /// How long the lease lasts without a renewal; zero if there is none.
@@ -93,7 +97,9 @@ public final class Contender {
         return Objects.requireNonNull(place);
     }
 
-    void grant(Place held) {
+    void grant(Place held, long fencingToken, boolean isPassedOn) {
+        token = fencingToken;
+        mayLag = isPassedOn;
         place = held;
         link.leases.onGranted(link.now() - beginNanos);
         result.complete(true);
@@ -112,6 +118,7 @@ public final class Contender {
     private void stop(End reason) {
         if (end.complete(reason)) {
             link.leases.onEnded(reason);
+            link.environment.onLeaseEnded(lock.path(), reason);
             List.copyOf(guarded).forEach(GuardedRequest::onLeaseEnded);
         }
     }

@@ -23,4 +23,6 @@ public interface Environment {
 
     /// Makes a failure known for which no caller waits. The recipe goes on.
     default void report(RecipeFailure failure) {}
+
+    default void onLeaseEnded(String path, Contender.End reason) {}
 }

@@ -58,14 +58,23 @@ public final class GuardedRequest extends Recipe<Optional<byte[]>> {
             return;
         }
         switch (kind) {
-            case GET_DATA -> send(Requests.getData(path), this::onData);
+            case GET_DATA -> read();
             case CREATE -> write(Requests.create(path, data, link.acl, Requests.PERSISTENT));
             case SET_DATA -> write(new Request.SetData(path, data, Requests.ANY_VERSION));
             case DELETE -> write(Requests.delete(path));
         }
     }
 
+    private void read() {
+        if (holder.mayLag) {
+            readAfterEarlierWrites(Requests.getData(path), this::onData);
+        } else {
+            send(Requests.getData(path), this::onData);
+        }
+    }
+
     private void onData(Reply reply) {
+        holder.mayLag = false;
         if (holder.remainingNanos() <= 0) {
             return;
         }
@@ -80,7 +89,11 @@ public final class GuardedRequest extends Recipe<Optional<byte[]>> {
 
     private void write(Request write) {
         attempts++;
+        holder.place().openWrites++;
         send(Requests.multi(Requests.check(holder.place().znode()), write), reply -> {
+            if (!reply.isTemporary()) {
+                holder.place().openWrites--;
+            }
             if (reply.isOk()) {
                 succeed(Optional.empty());
             } else if (!reply.isTemporary()) {

@@ -5,10 +5,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The contenders of one client for one lock, in the order of their arrival. They share one {@link Place} on the
-/// servers. When it has the lock, it goes to the first of them, and the others get a new one at the end of the queue.
+/// servers. When it has the lock, it goes to the first of them, then to those with {@link Turns}. The others get a
+/// new one at the end of the queue.
 final class LocalQueue {
     private final Link link;
     private final List<String> key;
@@ -19,7 +21,8 @@ final class LocalQueue {
 
     private final Set<Place> held = new LinkedHashSet<>();
 
-    /// Invariant: null if there are no waiters, and otherwise fit for the first.
+    /// Invariant: null if there are no waiters or the first has a turn at a held place, and otherwise fit for the
+    /// first.
     private @Nullable Place place;
 
     private LocalQueue(Link link, List<String> key) {
@@ -61,6 +64,23 @@ final class LocalQueue {
 
     Contender first() {
         return waiters.iterator().next();
+    }
+
+    /// The waiters that directly follow the first, and want an exclusive lock under the same name.
+    List<Contender> equalsOfFirst() {
+        LockSpec lock = first().lock;
+        if (waiters.size() == 1 || (lock.kind() != LockKind.MUTEX && lock.kind() != LockKind.WRITE)) {
+            return List.of();
+        }
+        return waiters.stream()
+                .skip(1)
+                .limit(Turns.MAX)
+                .takeWhile(waiter -> waiter.waits && waiter.lock.equals(lock))
+                .collect(Collectors.toList());
+    }
+
+    boolean awaitsTurnAt(Place holding) {
+        return place == null && !waiters.isEmpty() && holding.hasTurnFor(first());
     }
 
     List<Contender> trying() {
@@ -131,7 +151,7 @@ final class LocalQueue {
         if (place != null && (waiters.isEmpty() || !place.lock.fits(first().lock))) {
             dropPlace();
         }
-        if (place == null && !waiters.isEmpty()) {
+        if (place == null && !waiters.isEmpty() && held.stream().noneMatch(this::awaitsTurnAt)) {
             place = new Place(link, this, first().lock);
             place.start();
         } else if (place == null && held.isEmpty()) {

@@ -26,6 +26,9 @@ final class Place extends Recipe<Void> {
 
     final LockSpec lock;
 
+    /// The guarded writes that may still be carried out. Only the deletion of the znode stops them.
+    int openWrites;
+
     private final LocalQueue queue;
     private final MissingParents parents;
     private final Set<Contender> leases = new LinkedHashSet<>();
@@ -42,6 +45,7 @@ final class Place extends Recipe<Void> {
     private boolean uncertain;
 
     private long token;
+    private Turns turns = new Turns(List.of());
     private boolean seemsFree;
 
     /// The names of the znodes to watch, and whether the queue has been read since the last of their events.
@@ -57,10 +61,6 @@ final class Place extends Recipe<Void> {
         this.lock = lock;
         this.parents = new MissingParents(this, path, !lock.visibleToKazoo(), queue::onFailed);
         this.id = link.newId();
-    }
-
-    long token() {
-        return token;
     }
 
     boolean isBlocked() {
@@ -136,7 +136,11 @@ final class Place extends Recipe<Void> {
             creates.add(create(lock.kind().kazooMark(), owner));
         }
         uncertain = true;
+        turns = new Turns(queue.equalsOfFirst());
         parents.create(creates, reply -> {
+            if (reply.isOk()) {
+                turns.onCreated();
+            }
             if (reply.body() instanceof Response.Created(String created, Stat stat)) {
                 own = List.of(ZnodePath.name(created));
                 token = stat.czxid();
@@ -145,7 +149,11 @@ final class Place extends Recipe<Void> {
                 uncertain = false;
             }
         });
-        send(Requests.getChildren(path), this::onQueue);
+        turns.reserve(this);
+        send(Requests.getChildren(path), reply -> {
+            turns.onQueue(Requests.children(reply), id);
+            onQueue(reply);
+        });
     }
 
     private Request create(String mark, String name) {
@@ -268,9 +276,17 @@ final class Place extends Recipe<Void> {
         forgetQueue();
         link.holders.add(this);
         own.forEach(name -> link.route(child(name), this));
+        grant();
+    }
+
+    boolean hasTurnFor(Contender waiter) {
+        return phase == Phase.HOLDING && turns.includes(waiter);
+    }
+
+    private void grant() {
         List<Contender> holders = queue.takeHolders(this);
         leases.addAll(holders);
-        holders.forEach(holder -> holder.grant(this));
+        holders.forEach(holder -> holder.grant(this, token + turns.taken(), turns.taken() > 0));
     }
 
     /// Called at each heartbeat: most leases end before it, and never need the watch.
@@ -299,6 +315,10 @@ final class Place extends Recipe<Void> {
 
     CompletableFuture<Void> release(Contender lease) {
         leases.remove(lease);
+        if (queue.awaitsTurnAt(this) && openWrites == 0 && link.connected && link.clock.allowsLease(link.now())) {
+            turns.take();
+            grant();
+        }
         if (!leases.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }

@@ -73,6 +73,14 @@ public final class QueueNames {
                 .orElse(null);
     }
 
+    /// Whether the last contender has this id.
+    static boolean endsWith(List<String> names, String id) {
+        return names.stream()
+                .max(Comparator.comparingLong(QueueNames::number))
+                .orElse("")
+                .startsWith(id);
+    }
+
     static List<String> withId(List<String> names, String id) {
         List<String> found = new ArrayList<>(2);
         for (String name : names) {

@@ -125,6 +125,22 @@ final class StatusTest extends OnBothServers {
     }
 
     @Test
+    void aLostLeaseAndADeniedLockAreLogged() throws Exception {
+        List<String> log = log();
+        curator.create().creatingParentsIfNeeded().forPath(path);
+        Coordinator coordinator = withShortTimeout(server.address());
+        Lease _ = closing(coordinator.lock(path).acquire());
+
+        curator.delete().forPath(path + "/" + children(path).getFirst());
+        awaitLine(log, "Lost the lease of " + path + ": its znode was deleted");
+
+        allow(path, ZooDefs.Perms.READ | ZooDefs.Perms.DELETE);
+        assertRejected(Failure.NO_AUTH, coordinator.lock(path)::acquire);
+        awaitLine(log, "NoAuth for " + path);
+        assertThat(coordinator.status().failures()).isOne();
+    }
+
+    @Test
     void aDeniedRegistrationIsReportedAndRetried() throws Exception {
         List<String> log = log();
         String service = curator.create().creatingParentsIfNeeded().forPath(path + "/s");

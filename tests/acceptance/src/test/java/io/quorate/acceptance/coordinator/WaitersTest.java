@@ -15,6 +15,7 @@ import io.quorate.client.ServiceInstance;
 import io.quorate.client.ThreadLock;
 import io.quorate.harness.Eventually;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +58,41 @@ final class WaitersTest extends OnBothServers {
         assertThat(children(path)).isEmpty();
         assertThat(busy.leaseMetrics().acquired()).isEqualTo(40);
         assertThat(busy.leaseMetrics().held()).isZero();
+    }
+
+    @Test
+    void waitersPassTheirZnodeOnWithRisingTokensAndOvertakeNobody() throws Exception {
+        Lock lock = connect().lock(path);
+        Lease first = lock.acquire();
+        var waiters =
+                new ArrayList<>(Stream.generate(lock::acquireAsync).limit(6).toList());
+        first.close();
+        Lease lease = waiters.removeFirst().get();
+        assertThat(lock.holder()).isPresent();
+        waiters.add(connect().lock(path).acquireAsync());
+        awaitContenders(3);
+        waiters.add(lock.acquireAsync());
+        curator.create().forPath(path + "-state");
+        int changes = curator.checkExists().forPath(path).getCversion();
+
+        for (var next : waiters) {
+            assertThat(next).isNotDone();
+            Lease former = lease;
+            byte[] state = bytes("of " + former.fencingToken());
+            curator.setData().forPath(path + "-state", state);
+            former.close();
+            lease = next.get();
+            assertThat(lease.fencingToken()).isGreaterThan(former.fencingToken());
+            assertThat(lease.guard().getData(path + "-state")).contains(state);
+            assertThatExceptionOfType(LeaseLostException.class)
+                    .isThrownBy(() -> former.guard().delete(path + "-state"));
+        }
+
+        awaitContenders(1);
+        assertThat(curator.checkExists().forPath(path).getCversion() - changes)
+                .as("three deletes and a create for seven handovers")
+                .isEqualTo(4);
+        lease.close();
     }
 
     @Test

@@ -21,7 +21,7 @@ final class Application {
             return new Workload(
                     random.nextBoolean() ? Locks.ALL : List.of(Stage.pick(random, Locks.ALL)),
                     Registrations.SERVICES.subList(0, 1 + random.nextInt(2)),
-                    Stage.pick(random, 1, 1, 2, 4));
+                    Stage.pick(random, 1, 1, 2, 6));
         }
     }
 
@@ -44,6 +44,7 @@ final class Application {
         this.leases = leases;
         this.registrations = registrations;
         random = client.process.random();
+        client.sharesName = workload.threads() > 2 && client.host > 0;
         registrant = new Registrant(
                 stage,
                 client,

@@ -20,6 +20,9 @@ final class Attempt {
     /// Zero until the lease is granted.
     long token;
 
+    /// Of the znode of the lease.
+    long czxid;
+
     // By the clock of the process.
     long grantedNanos;
     long validUntilNanos;
@@ -33,8 +36,10 @@ final class Attempt {
     /// The number of guarded writes that were committed.
     int writes;
 
-    /// @param lock its owner is unique, and names this attempt
-    Attempt(RecipeClient client, LockSpec lock, boolean waits) {
+    private final String name;
+
+    Attempt(String name, RecipeClient client, LockSpec lock, boolean waits) {
+        this.name = name;
         this.client = client;
         this.lock = lock;
         firstSession = client.sessionId();
@@ -75,6 +80,6 @@ final class Attempt {
 
     @Override
     public String toString() {
-        return lock.owner();
+        return name;
     }
 }

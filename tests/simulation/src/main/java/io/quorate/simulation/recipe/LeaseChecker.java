@@ -10,12 +10,14 @@ import io.quorate.simulation.report.Guarantee;
 import io.quorate.tree.Change;
 import io.quorate.tree.Znode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +35,12 @@ final class LeaseChecker {
     private final Predicate<SessionId> isOperator;
     private final Map<String, Attempt> attempts = new LinkedHashMap<>();
     private final List<Attempt> leases = new ArrayList<>();
+    private final Set<String> owners = new HashSet<>();
 
-    /// The tokens of which an operator has deleted a znode. Only the guard protects such a lease.
+    /// The zxids in which each session has created contenders.
+    private final Map<SessionId, TreeSet<Long>> created = new HashMap<>();
+
+    /// The czxids of the znodes that an operator has deleted. Only the guard protects such a lease.
     private final Set<Long> evicted = new HashSet<>();
 
     LeaseChecker(Stage stage, Predicate<SessionId> isOperator) {
@@ -47,12 +53,22 @@ final class LeaseChecker {
     Attempt begin(RecipeClient client, String path, LockKind kind, boolean visibleToKazoo, boolean waits) {
         String name = client.process + "#" + attempts.size();
         client.process.note(() -> "%s %s %s as %s".formatted(waits ? "ACQUIRES" : "TRIES", kind, path, name));
+        // Only waiters with one name pass a znode on.
+        String owner = client.sharesName && kind != LockKind.LATCH ? client.process.toString() : name;
+        owners.add(owner);
         Attempt attempt = new Attempt(
+                name,
                 client,
-                new LockSpec(path, kind, name, visibleToKazoo, kind == LockKind.PERMIT ? Locks.PERMITS : 1),
+                new LockSpec(path, kind, owner, visibleToKazoo, kind == LockKind.PERMIT ? Locks.PERMITS : 1),
                 waits);
         attempts.put(name, attempt);
         return attempt;
+    }
+
+    void checkOwner(String name) {
+        if (!owners.contains(name)) {
+            throw Guarantee.R_NO_ERROR.violation("the holder is said to be '%s', which no contender is", name);
+        }
     }
 
     Attempt named(String name) {
@@ -60,12 +76,12 @@ final class LeaseChecker {
     }
 
     boolean isEvicted(Attempt lease) {
-        return evicted.contains(lease.token) || lease.client.isMisled(lease.session);
+        return evicted.contains(lease.czxid) || lease.client.isMisled(lease.session);
     }
 
     boolean hasZnode(Attempt lease) {
         for (Znode znode : stage.truth.children(lease.lock.path())) {
-            if (znode.stat().czxid() == lease.token
+            if (znode.stat().czxid() == lease.czxid
                     && (lease.lock.kind() == LockKind.READ
                             || Truth.text(znode.data()).equals(lease.lock.owner()))) {
                 return true;
@@ -93,6 +109,10 @@ final class LeaseChecker {
         ClientProcess process = lease.client.process;
         lease.token = lease.contender.token();
         lease.session = lease.client.sessionId();
+        lease.czxid = Objects.requireNonNullElse(createdBy(lease.session).floor(lease.token), 0L);
+        if (lease.czxid != lease.token) {
+            stage.count(Situation.ZNODE_PASSED_ON);
+        }
         lease.grantedNanos = process.nanoTime();
         lease.validUntilNanos = process.nanoTime() + lease.contender.remainingNanos();
         process.note(() -> "HOLDS " + lease + " with token " + new Zxid(lease.token));
@@ -118,6 +138,10 @@ final class LeaseChecker {
         if (!lease.firstSession.equals(SessionId.NONE) && !lease.firstSession.equals(lease.client.sessionId())) {
             stage.count(Situation.LEASE_GRANTED_IN_A_LATER_SESSION);
         }
+    }
+
+    private TreeSet<Long> createdBy(SessionId session) {
+        return created.computeIfAbsent(session, _ -> new TreeSet<>());
     }
 
     private void checkPermits() {
@@ -192,7 +216,7 @@ final class LeaseChecker {
         // A holder begins to watch its znodes at a heartbeat.
         long watchedAfterNanos = client.timeoutNanos() / 2;
         if (lease.holds()
-                && evicted.contains(lease.token)
+                && evicted.contains(lease.czxid)
                 && !lease.lock.visibleToKazoo()
                 && client.hasCaughtUpWith(lease.lock.path())
                 && client.process.nanoTime() - lease.grantedNanos > watchedAfterNanos
@@ -216,23 +240,27 @@ final class LeaseChecker {
                 continue;
             }
             if (change.type() == EventType.CREATED) {
+                createdBy(commit.session()).add(commit.txn().zxid().value());
                 queues.checkQueuedOnce(
                         change.path(), Objects.requireNonNull(commit.after().find(change.path())));
             } else if (change.type() == EventType.DATA_CHANGED) {
                 stage.count(Situation.PLACE_INHERITED);
             } else {
-                onDeleted(commit, Objects.requireNonNull(commit.before().find(change.path())));
+                onDeleted(
+                        commit,
+                        Truth.parent(change.path()),
+                        Objects.requireNonNull(commit.before().find(change.path())));
             }
         }
     }
 
-    private void onDeleted(Truth.Commit commit, Znode znode) {
+    private void onDeleted(Truth.Commit commit, String lock, Znode znode) {
         if (isOperator.test(commit.session())) {
             evicted.add(znode.stat().czxid());
-            queues.onEviction(named(Truth.text(znode.data())).lock.path());
+            queues.onEviction(lock);
         }
         for (Attempt lease : leases) {
-            if (lease.token != znode.stat().czxid()
+            if (lease.czxid != znode.stat().czxid()
                     || lease.left
                     || isEvicted(lease)
                     || !lease.client.process.isAlive()) {

@@ -85,7 +85,7 @@ final class LockUser {
     /// Called after each step of the process.
     void poll() {
         if (query != null && query.result().isDone()) {
-            Application.resultOf("a query of " + process, query.result()).ifPresent(leases::named);
+            Application.resultOf("a query of " + process, query.result()).ifPresent(leases::checkOwner);
             stage.count(Situation.HOLDER_QUERIED);
             query = null;
             rest();

@@ -7,7 +7,6 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.recipe.LockKind;
 import io.quorate.simulation.report.Guarantee;
 import io.quorate.tree.Znode;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -55,7 +54,7 @@ final class QueueChecker {
         Set<Long> places = new HashSet<>();
         for (Znode znode : stage.truth.children(path)) {
             long czxid = znode.stat().czxid();
-            if (!client.hasHad(znode.owner()) || attempts.stream().anyMatch(one -> one.token == czxid && !one.left)) {
+            if (!client.hasHad(znode.owner()) || attempts.stream().anyMatch(one -> one.czxid == czxid && !one.left)) {
                 continue;
             }
             long waiters =
@@ -78,6 +77,8 @@ final class QueueChecker {
     void onWoken(RecipeClient client, String deleted, List<Request> requests) {
         String path = Truth.parent(deleted);
         long woken = requests.stream()
+                // The waiters of a lost znode queue again.
+                .takeWhile(request -> !(request instanceof Request.Write))
                 .filter(request -> request.op() == OpCode.GET_CHILDREN && path.equals(request.path()))
                 .count();
         if (woken == 0 || !Locks.isLock(path) || path.equals(Locks.SEMAPHORE) || locksWithEvictions.contains(path)) {
@@ -93,10 +94,14 @@ final class QueueChecker {
         }
     }
 
+    private static String idOf(Znode contender) {
+        return contender.nameString().replaceFirst("(-|__).*", "");
+    }
+
     void checkQueuedOnce(String path, Znode created) {
         for (Znode other : stage.truth.children(Truth.parent(path))) {
             if (other.owner().equals(created.owner())
-                    && Arrays.equals(other.data(), created.data())
+                    && idOf(other).equals(idOf(created))
                     && other.stat().czxid() != created.stat().czxid()) {
                 throw Guarantee.R_ORPHAN.violation("%s is created, but its contender has %s", path, other.nameString());
             }

@@ -51,6 +51,9 @@ final class RecipeClient implements Environment, SimulatedSession.Listener {
     final Recipes recipes;
     final int host;
 
+    /// Whether its contenders all have the name of the process, as by default.
+    boolean sharesName;
+
     private final Stage stage;
     private final Tap tap;
     private final Deque<Runnable> news = new ArrayDeque<>();

@@ -67,7 +67,7 @@ final class TimedFaults {
             case SECOND_PROCESS_WITH_THE_SAME_ID -> startTwin(client, untilNanos);
             case OPERATOR_DELETES_A_CONTENDER -> {
                 Attempt lease = applications.leases.leaseOf(client);
-                deleteChild(Locks.ALL, znode -> lease == null || znode.stat().czxid() == lease.token);
+                deleteChild(Locks.ALL, znode -> lease == null || znode.stat().czxid() == lease.czxid);
                 // The holder goes on writing until it learns of the deletion.
                 Optional.ofNullable(wire).ifPresent(open -> open.down.delayUntil(faults.until(0, 0.3)));
             }

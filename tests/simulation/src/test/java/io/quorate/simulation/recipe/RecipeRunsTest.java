@@ -21,6 +21,7 @@ final class RecipeRunsTest {
             Situation.LEASE_GRANTED_WHILE_FORMER_HOLDER_IS_PAUSED,
             Situation.LEASE_LOST_WITH_ITS_ZNODE,
             Situation.PLACE_INHERITED,
+            Situation.ZNODE_PASSED_ON,
             Situation.TIMEOUT_OF_A_HOLDER_SHORTENED,
             Situation.GUARDED_WRITE_COMMITTED_TWICE,
             Situation.GUARDED_WRITE_REJECTED_BY_SERVERS,

@@ -109,26 +109,6 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Replaces the classes for Java 11 with those that servers run. -->
-            <id>java-21</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>unpack-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeArtifactIds>quorate-core,quorate-sasl</includeArtifactIds>
-              <overWriteReleases>true</overWriteReleases>
-              <includes>META-INF/versions/21/**/*.class</includes>
-              <fileMappers>
-                <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.RegExpFileMapper">
-                  <pattern>^META-INF/versions/21/io/</pattern>
-                  <replacement>io/</replacement>
-                </fileMapper>
-              </fileMappers>
-              <outputDirectory>${shipped.classes}</outputDirectory>
-            </configuration>
-          </execution>
-          <execution>
             <!-- Without a provider, SLF4J prints a warning on standard error. -->
             <id>no-logging</id>
             <phase>prepare-package</phase>

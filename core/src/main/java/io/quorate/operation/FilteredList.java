@@ -82,9 +82,8 @@ final class FilteredList {
                 }
             }
         }
-        if (request.op() == OpCode.FILTERED_LIST) {
-            return new Response.NamesAndStat(names, parent.stat());
-        }
-        return new Response.Listing(names, parent.stat(), stats, data);
+        return request.op() == OpCode.FILTERED_LIST
+                ? new Response.NamesAndStat(names, parent.stat())
+                : new Response.Listing(names, parent.stat(), stats, data);
     }
 }

@@ -33,8 +33,9 @@ final class GetChildren {
     }
 
     static OperationResult reply(Request.Watchable request, List<String> names, Znode znode) {
-        return request.op() == OpCode.GET_CHILDREN2
-                ? OperationResult.of(new Response.NamesAndStat(names, znode.stat()))
-                : OperationResult.of(new Response.Names(names));
+        return OperationResult.of(
+                request.op() == OpCode.GET_CHILDREN2
+                        ? new Response.NamesAndStat(names, znode.stat())
+                        : new Response.Names(names));
     }
 }

@@ -39,9 +39,7 @@ final class MultiRead {
             }
         }
         List<Response.Result> all = List.copyOf(results);
-        return caller.knowsFeatures()
-                ? OperationResult.of(new Response.MultiRead(all))
-                : OperationResult.of(new Response.Multi(all));
+        return OperationResult.of(caller.knowsFeatures() ? new Response.MultiRead(all) : new Response.Multi(all));
     }
 
     private static boolean isValidMember(Request operation, Caller caller) {

@@ -151,7 +151,7 @@ public final class Operations {
             case CREATE2, CREATE_CONTAINER, CREATE_TTL ->
                 new Response.Created(require(result.path(), result), require(result.stat(), result));
             case SET_DATA, SET_ACL -> new Response.StatOnly(require(result.stat(), result));
-            default -> empty();
+            default -> new Response.Empty();
         };
     }
 
@@ -161,13 +161,8 @@ public final class Operations {
             // The znode was created, or already existed.
             case Request.Create create ->
                 new Response.Path(result.type() == OpCode.CREATE ? result.path() : create.path());
-            default -> empty();
+            default -> new Response.Empty();
         };
-    }
-
-    /// Its type keeps `Record` out of the callers' stack maps: see `ShadedServerTest`.
-    private static Response empty() {
-        return new Response.Empty();
     }
 
     private static <T> T require(@Nullable T value, TxnResult result) {

@@ -15,9 +15,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Turns a module's classes into the content of a multi-release jar. A class of a listed package moves
-/// to `META-INF/versions/21`, and one for Java 11 takes its place. Records and sealed types also get
-/// one for Java 17. All other files stay as they are.
+/// Turns a module's classes into the content of a multi-release jar. All files stay as they are, for
+/// programs that shade it. A class of a listed package also gets a version for Java 11, which its
+/// original overrides again from 21 on. Records and sealed types get one for Java 17, too.
 public final class Backport {
     private Backport() {}
 
@@ -48,9 +48,8 @@ public final class Backport {
                     && packages.contains(name.replaceFirst("/[^/]*$", "").replace('/', '.'))) {
                 listed.put(name, ClassFile.of().parse(bytes));
                 content.put("META-INF/versions/21/" + name, bytes);
-            } else {
-                content.put(name, bytes);
             }
+            content.put(name, bytes);
         }
         SortedSet<String> errors = new TreeSet<>();
         try (var library = new Java11Library(listed.values(), jars)) {
@@ -60,7 +59,7 @@ public final class Backport {
             listed.forEach((name, original) -> {
                 byte[] derived = writer.transformClass(original, new Downgrade(original, ClassFile.JAVA_11_VERSION));
                 errors.addAll(library.check(writer.parse(derived)));
-                content.put(name, derived);
+                content.put("META-INF/versions/11/" + name, derived);
                 if (original.findAttribute(Attributes.record()).isPresent()
                         || original.findAttribute(Attributes.permittedSubclasses())
                                 .isPresent()) {

@@ -48,6 +48,7 @@ final class Java11Library implements ClassHierarchyResolver, Closeable {
         index(Path.of(System.getProperty("java.home"), "lib", "ct.sym"), "[^/B]*+B[^/]*/[^/]+/(.+)\\.sig");
         for (Path jar : jars) {
             index(jar, "(.+)\\.class");
+            index(jar, "META-INF/versions/11/(.+)\\.class");
         }
     }
 

@@ -35,12 +35,14 @@ final class BackportTest {
         assertThat(backport()).isEmpty();
 
         Object expected = runSample(true, classes, classes);
-        assertThat(runSample(false, shipped, shipped)).isEqualTo(expected);
-        assertThat(runSample(true, shipped.resolve("META-INF/versions/17"), shipped))
+        Path java11 = shipped.resolve("META-INF/versions/11");
+        assertThat(runSample(true, shipped, shipped)).isEqualTo(expected);
+        assertThat(runSample(false, java11, java11)).isEqualTo(expected);
+        assertThat(runSample(true, shipped.resolve("META-INF/versions/17"), java11))
                 .isEqualTo(expected);
         assertThat(shipped.resolve("META-INF/versions/21/sample/Sample.class"))
                 .hasSameBinaryContentAs(classes.resolve("sample/Sample.class"));
-        assertThat(ClassFile.of().parse(shipped.resolve("sample/Sample.class")).constantPool())
+        assertThat(ClassFile.of().parse(java11.resolve("sample/Sample.class")).constantPool())
                 .as("Java 11 rejects method references to private members of nested classes")
                 .noneMatch(entry -> entry instanceof MethodHandleEntry handle
                         && handle.reference().owner().asInternalName().startsWith("sample/Sample$"));

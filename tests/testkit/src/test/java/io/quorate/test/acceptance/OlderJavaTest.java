@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -53,14 +54,17 @@ final class OlderJavaTest {
         assertThat(runApplication(home.get(), release)).contains("Stat extends " + superclass);
     }
 
+    /// As in a shaded jar, whose manifest usually lacks `Multi-Release`.
     @Test
-    void theTestServerHasTheOriginalClasses() throws Exception {
-        for (String name : List.of("model/Stat", "sasl/Login")) {
-            String file = "/META-INF/quorate-test-server/io/quorate/" + name + ".class";
-            try (InputStream in = getClass().getResourceAsStream(file)) {
-                assertThat(ClassFile.of().parse(in.readAllBytes()).majorVersion())
-                        .isEqualTo(ClassFile.JAVA_21_VERSION);
-            }
+    void theRootOfTheJarHasTheRecords() throws Exception {
+        try (var core = new ZipFile(jar("core", "core"));
+                InputStream in = core.getInputStream(core.getEntry("io/quorate/model/Stat.class"))) {
+            assertThat(ClassFile.of()
+                            .parse(in.readAllBytes())
+                            .superclass()
+                            .orElseThrow()
+                            .asInternalName())
+                    .isEqualTo("java/lang/Record");
         }
     }
 

@@ -33,6 +33,7 @@ final class CallQueue {
     private final List<Call> credentials = new ArrayList<>();
 
     private int lastXid;
+    private boolean writerNeeded;
 
     /// Written under the lock.
     private volatile boolean connected;
@@ -40,6 +41,11 @@ final class CallQueue {
     private @Nullable Failure end;
 
     void add(Call call) {
+        add(call, true);
+    }
+
+    /// @param wakesWriter if not, {@link Session#flush} must follow
+    void add(Call call, boolean wakesWriter) {
         Failure refusal;
         lock.lock();
         try {
@@ -49,7 +55,9 @@ final class CallQueue {
                     credentials.add(call);
                 }
                 waiting.add(call);
-                changed.signalAll();
+                if (wakesWriter) {
+                    changed.signalAll();
+                }
                 return;
             }
         } finally {
@@ -79,17 +87,45 @@ final class CallQueue {
         }
     }
 
-    /// The next call to send, waiting for one for at most `nanos`.
-    ///
-    /// @return null if there was none in that time, or if the connection was lost
-    @Nullable
-    Sent take(long nanos) throws InterruptedException {
+    /// Returns false if there was nothing to send for `nanos`, or if the connection was lost.
+    boolean awaitWork(long nanos) throws InterruptedException {
         lock.lock();
         try {
             long left = nanos;
-            while (connected && waiting.isEmpty() && left > 0) {
+            while (connected && waiting.isEmpty() && !writerNeeded && left > 0) {
                 left = changed.awaitNanos(left);
             }
+            writerNeeded = false;
+            return connected && left > 0;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    void wakeWriter() {
+        lock.lock();
+        try {
+            writerNeeded = true;
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    boolean awaitsReplies() {
+        lock.lock();
+        try {
+            return !sent.isEmpty() || !sentCredentials.isEmpty();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// The next call to send; null if there is none, or no connection.
+    @Nullable
+    Sent poll() {
+        lock.lock();
+        try {
             return connected ? send() : null;
         } finally {
             lock.unlock();

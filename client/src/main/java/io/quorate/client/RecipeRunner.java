@@ -51,6 +51,7 @@ final class RecipeRunner implements Environment, Session.Listener {
 
     // Guarded by the lock.
     private @Nullable Session session;
+    private @Nullable Session unflushed;
     private boolean accepted;
     private boolean loginRequired;
     private int failedSessions;
@@ -98,7 +99,7 @@ final class RecipeRunner implements Environment, Session.Listener {
         try {
             return action.apply(recipes);
         } finally {
-            lock.unlock();
+            unlockAndFlush();
         }
     }
 
@@ -107,7 +108,19 @@ final class RecipeRunner implements Environment, Session.Listener {
         try {
             action.run();
         } finally {
-            lock.unlock();
+            unlockAndFlush();
+        }
+    }
+
+    /// The requests of one step go out together.
+    private void unlockAndFlush() {
+        Session due = lock.getHoldCount() == 1 ? unflushed : null;
+        if (due != null) {
+            unflushed = null;
+        }
+        lock.unlock();
+        if (due != null) {
+            due.flush();
         }
     }
 
@@ -282,7 +295,8 @@ final class RecipeRunner implements Environment, Session.Listener {
                 react(() -> onReply.accept(reply));
             }
         });
-        current.calls.add(call);
+        current.calls.add(call, /* wakesWriter= */ false);
+        unflushed = current;
     }
 
     private static int code(@Nullable Throwable failure) {

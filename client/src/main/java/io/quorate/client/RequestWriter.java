@@ -6,16 +6,24 @@ import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /// Writes waiting calls to one connection in batches, and pings when it is idle. Ends with the connection.
 final class RequestWriter implements Runnable {
     private static final int BATCH_BYTES = 64 * 1024;
 
+    /// This fits into any socket's buffer.
+    private static final int MAX_DIRECT_BYTES = 4096;
+
     private final FramedConnection connection;
     private final CallQueue calls;
     private final long pingNanos;
+    private final ReentrantLock lock = new ReentrantLock();
+
+    // Changed under the lock.
     private final JuteWriter out = new JuteWriter(BATCH_BYTES);
+    private volatile boolean ended;
 
     RequestWriter(FramedConnection connection, CallQueue calls, int sessionTimeoutMillis) {
         this.connection = connection;
@@ -33,23 +41,71 @@ final class RequestWriter implements Runnable {
     @Override
     public void run() {
         try {
-            while (calls.isConnected()) {
-                CallQueue.@Nullable Sent next = calls.take(pingNanos);
-                if (next == null) {
-                    frame(ClientCodec.PING_XID, new Request.Bare(OpCode.PING), out);
+            while (calls.isConnected() && !ended) {
+                boolean isIdle = !calls.awaitWork(pingNanos);
+                lock.lock();
+                try {
+                    frameCalls(BATCH_BYTES);
+                    if (isIdle && out.size() == 0) {
+                        frame(ClientCodec.PING_XID, new Request.Bare(OpCode.PING), out);
+                    }
+                    send();
+                } finally {
+                    lock.unlock();
                 }
-                while (next != null) {
-                    int bytes = frame(next.xid(), next.call().request(), out);
-                    next.call().sizeBytes().set(bytes);
-                    next = out.size() < BATCH_BYTES ? calls.take(0) : null;
-                }
-                connection.send(out);
             }
-        } catch (IOException e) {
-            // The thread that reads handles the loss of the connection.
-            connection.close();
         } catch (InterruptedException ignored) {
             // The connection was closed.
+        } finally {
+            lock.lock();
+            try {
+                ended = true;
+            } finally {
+                lock.unlock();
+            }
+        }
+    }
+
+    /// Writes on the caller's thread, which saves waking this one. It never blocks: when all requests are answered,
+    /// the socket's buffer is empty.
+    ///
+    /// @return false if this thread has to do it
+    boolean tryWrite() {
+        if (!lock.tryLock()) {
+            return false;
+        }
+        try {
+            if (ended || calls.awaitsReplies()) {
+                return false;
+            }
+            frameCalls(MAX_DIRECT_BYTES);
+            if (out.size() >= MAX_DIRECT_BYTES) {
+                return false;
+            }
+            send();
+            return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void frameCalls(int untilBytes) {
+        while (!ended && out.size() < untilBytes) {
+            CallQueue.@Nullable Sent next = calls.poll();
+            if (next == null) {
+                return;
+            }
+            next.call().sizeBytes().set(frame(next.xid(), next.call().request(), out));
+        }
+    }
+
+    private void send() {
+        try {
+            connection.send(out);
+        } catch (IOException e) {
+            // The thread that reads handles the loss of the connection.
+            ended = true;
+            connection.close();
         }
     }
 

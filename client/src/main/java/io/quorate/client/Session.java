@@ -75,6 +75,7 @@ final class Session {
     private volatile int timeoutMillis;
     private volatile long handshakeNanos;
     private volatile long disconnectedNanos;
+    private volatile @Nullable RequestWriter requestWriter;
     private boolean readOnly;
     private byte[] password = new byte[16];
     private long lastHeardNanos = System.nanoTime();
@@ -147,6 +148,14 @@ final class Session {
     RequestException timedOut(@Nullable String path) {
         String detail = "no answer within " + settings.requestTimeoutMillis() + " ms";
         return RequestException.of(Failure.REQUEST_TIMEOUT, path, servers.withUnanswered(detail));
+    }
+
+    /// Has the waiting calls sent. Does not block.
+    void flush() {
+        RequestWriter writer = requestWriter;
+        if (writer == null || !writer.tryWrite()) {
+            calls.wakeWriter();
+        }
     }
 
     /// Leaves a silent server for the next one. Does not block.
@@ -299,7 +308,9 @@ final class Session {
 
     private void runConnection(FramedConnection opened, ServerAddress with) {
         long begun = System.nanoTime();
-        Thread writer = Daemons.start("client-writer", new RequestWriter(opened, calls, timeoutMillis));
+        RequestWriter requests = new RequestWriter(opened, calls, timeoutMillis);
+        requestWriter = requests;
+        Thread writer = Daemons.start("client-writer", requests);
         Thread search =
                 Daemons.unstarted("client-search", new ReadWriteServerSearch(with, servers, settings, dialer, opened));
         if (state == ConnectionState.CONNECTEDREADONLY) {

@@ -68,6 +68,10 @@ final class Link {
         return idPrefix + String.format("%016x", ++ids);
     }
 
+    boolean hasNamed(String name) {
+        return name.startsWith(idPrefix);
+    }
+
     /// Whether the server has not answered for a sixth of the session timeout.
     boolean isSilent() {
         return silentHeartbeats >= 2;

@@ -69,7 +69,7 @@ final class LocalQueue {
     /// The waiters that directly follow the first, and want an exclusive lock under the same name.
     List<Contender> equalsOfFirst() {
         LockSpec lock = first().lock;
-        if (waiters.size() == 1 || (lock.kind() != LockKind.MUTEX && lock.kind() != LockKind.WRITE)) {
+        if (waiters.size() == 1 || !lock.kind().isExclusiveLock()) {
             return List.of();
         }
         return waiters.stream()

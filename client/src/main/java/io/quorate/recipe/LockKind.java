@@ -23,4 +23,8 @@ public enum LockKind {
     String kazooMark() {
         return shared ? QueueNames.KAZOO_READ : QueueNames.KAZOO_WRITE;
     }
+
+    boolean isExclusiveLock() {
+        return this == MUTEX || this == WRITE;
+    }
 }

@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// A place in the servers' queue of a lock: an ephemeral sequential znode. It watches only the nearest znodes that
-/// exclude it, and queues again if its session ends. Once it has the lock, it lasts as long as its leases.
+/// A place in the servers' queue of a lock: an ephemeral sequential znode. It queues
+/// again if its session ends. Once it has the lock, it lasts as long as its leases.
 final class Place extends Recipe<Void> {
     private enum Phase {
         WAITING,
@@ -31,6 +31,7 @@ final class Place extends Recipe<Void> {
 
     private final LocalQueue queue;
     private final MissingParents parents;
+    private final QueueWatch ahead = new QueueWatch(this);
     private final Set<Contender> leases = new LinkedHashSet<>();
     private Phase phase = Phase.WAITING;
     private String id;
@@ -48,11 +49,6 @@ final class Place extends Recipe<Void> {
     private Turns turns = new Turns(List.of());
     private boolean seemsFree;
 
-    /// The names of the znodes to watch, and whether the queue has been read since the last of their events.
-    private List<String> blockers = List.of();
-
-    private boolean knowsQueue;
-    private final Set<String> watched = new LinkedHashSet<>();
     private boolean watchesOwn;
 
     Place(Link link, LocalQueue queue, LockSpec lock) {
@@ -64,14 +60,14 @@ final class Place extends Recipe<Void> {
     }
 
     boolean isBlocked() {
-        return !blockers.isEmpty();
+        return ahead.isBlocked();
     }
 
     String znode() {
         return child(own.get(0));
     }
 
-    private String child(String name) {
+    String child(String name) {
         return path + "/" + name;
     }
 
@@ -88,10 +84,10 @@ final class Place extends Recipe<Void> {
             look(false);
         } else if (own.isEmpty()) {
             enqueue();
-        } else if (!knowsQueue) {
+        } else if (!ahead.isKnown()) {
             send(Requests.getChildren(path), this::onQueue);
         } else if (isBlocked()) {
-            blockers.forEach(name -> watch(child(name)));
+            ahead.watch();
         } else if (token == 0) {
             send(Requests.exists(znode()), this::onOwnZnode);
         } else if (!queue.first().lock.owner().equals(owner)) {
@@ -189,30 +185,11 @@ final class Place extends Recipe<Void> {
         } else if (lock.kind() == LockKind.PERMIT && names.contains(QueueNames.CURATOR_SEMAPHORE)) {
             reject("Curator's semaphore uses it, and the two do not count each other; take another path");
         } else {
-            knowsQueue = true;
-            blockers = QueueNames.blockers(names, number, lock);
+            ahead.onRead(names, own.get(0));
             if (isBlocked()) {
                 queue.onBlocked();
             }
         }
-    }
-
-    private void watch(String blocker) {
-        if (watched.contains(blocker)) {
-            return;
-        }
-        send(Requests.getDataAndWatch(blocker), reply -> {
-            if (reply.isOk()) {
-                watched.add(blocker);
-                link.route(blocker, this);
-                return;
-            }
-            knowsQueue = false;
-            if (!reply.is(ErrorCode.NO_NODE) && !reply.isTemporary()) {
-                // Its ACL or the servers' memory limit allows no watch, so poll.
-                pause(link.clock.heartbeatNanos());
-            }
-        });
     }
 
     /// The waiter whose name the znode has is gone. Names are only for messages, so an ACL may forbid this.
@@ -258,22 +235,15 @@ final class Place extends Recipe<Void> {
     }
 
     private void forgetPlace() {
-        forgetQueue();
-        blockers = List.of();
+        ahead.reset();
         token = 0;
-    }
-
-    private void forgetQueue() {
-        watched.forEach(blocker -> link.unroute(blocker, this));
-        watched.clear();
-        knowsQueue = false;
     }
 
     // ---- holding
 
     private void hold() {
         phase = Phase.HOLDING;
-        forgetQueue();
+        ahead.forget();
         link.holders.add(this);
         own.forEach(name -> link.route(child(name), this));
         grant();
@@ -336,10 +306,8 @@ final class Place extends Recipe<Void> {
 
     @Override
     void onEvent(EventType type, String changed) {
-        if (watched.remove(changed)) {
-            link.unroute(changed, this);
-            // The blocker may have left without ever holding the lock, so the queue is read again.
-            knowsQueue = false;
+        if (ahead.watches(changed)) {
+            ahead.onEvent(type, changed);
         } else if (type == EventType.DELETED) {
             lose(End.ZNODE_DELETED);
         } else {
@@ -349,7 +317,7 @@ final class Place extends Recipe<Void> {
 
     @Override
     void onConnected() {
-        forgetQueue();
+        ahead.forget();
     }
 
     @Override
@@ -373,7 +341,7 @@ final class Place extends Recipe<Void> {
     private void stop() {
         phase = Phase.ENDED;
         finish();
-        forgetQueue();
+        ahead.forget();
         link.holders.remove(this);
         own.forEach(name -> link.unroute(child(name), this));
         queue.onEnded(this);

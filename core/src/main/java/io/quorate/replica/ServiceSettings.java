@@ -10,6 +10,7 @@ import io.quorate.operation.ReadSettings;
 /// @param newSessions whether new sessions are global or local
 /// @param readOnlyMode whether read-only clients are served while there is no leader
 /// @param reads the limits on the size of read responses
+/// @param earlyCommits whether, as the leader, it lets followers answer writes before their COMMIT
 public record ServiceSettings(
         boolean leaderServes,
         boolean linearizableReads,
@@ -17,10 +18,23 @@ public record ServiceSettings(
         NewSessions newSessions,
         boolean readOnlyMode,
         Audit audit,
-        ReadSettings reads) {
+        ReadSettings reads,
+        boolean earlyCommits) {
     public static final int USUAL_WATCH_HISTORY_BYTES = 4 << 20;
     public static final ServiceSettings DEFAULT =
             new ServiceSettings(true, false, USUAL_WATCH_HISTORY_BYTES, NewSessions.GLOBAL, false);
+
+    /// With early commits.
+    public ServiceSettings(
+            boolean leaderServes,
+            boolean linearizableReads,
+            int watchHistoryBytes,
+            NewSessions newSessions,
+            boolean readOnlyMode,
+            Audit audit,
+            ReadSettings reads) {
+        this(leaderServes, linearizableReads, watchHistoryBytes, newSessions, readOnlyMode, audit, reads, true);
+    }
 
     /// Without limits on read responses.
     public ServiceSettings(

@@ -73,7 +73,8 @@ public record Settings(
                         service.readOnlyMode(),
                         service.audit(),
                         new ReadSettings(
-                                nextReads.multiReadOps(), nextReads.answerBytes(), reads.requestBytes(), reads.room())),
+                                nextReads.multiReadOps(), nextReads.answerBytes(), reads.requestBytes(), reads.room()),
+                        service.earlyCommits()),
                 auth,
                 new WriteSettings(
                         writes.extendedTypes(),

@@ -254,6 +254,7 @@ final class ScenarioTranscript {
             case PeerMessage.HandOverRequest(ServerId successor) -> "HANDOVERREQUEST successor=" + successor;
             case PeerMessage.HandOverRefused(String reason) -> "HANDOVERREFUSED " + reason;
             case PeerMessage.Renew _ -> "RENEW";
+            case PeerMessage.Flushed(Zxid zxid) -> "FLUSHED " + zxid;
             case PeerMessage.Renewed _ -> "RENEWED";
             case PeerMessage.Expiries _, PeerMessage.FormerExpiries _ -> "EXPIRIES";
             case PeerMessage.LastMove(Zxid zxid) -> "LASTMOVE " + zxid;

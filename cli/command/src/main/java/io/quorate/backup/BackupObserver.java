@@ -222,6 +222,7 @@ final class BackupObserver {
             case PeerMessage.HandOverRefused ignored -> {}
             case PeerMessage.InSync ignored -> {}
             case PeerMessage.LastMove ignored -> {}
+            case PeerMessage.Flushed ignored -> {}
             case PeerMessage.Renewed ignored -> {}
             case PeerMessage.Expiries ignored -> {}
             case PeerMessage.Revalidated ignored -> {}

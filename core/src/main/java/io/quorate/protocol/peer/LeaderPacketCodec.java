@@ -34,6 +34,7 @@ import java.util.List;
 /// HANDOVERREFUSED     -1                      the reason in UTF-8
 /// INSYNC              -1                      { long server }...
 /// LASTMOVE            of the last move        -
+/// FLUSHED             of the last flushed txn -
 /// RENEWED             -1                      -
 /// EXPIRIES            see ExpiriesCodec
 /// ```
@@ -66,6 +67,7 @@ final class LeaderPacketCodec {
                 new PeerMessage.HandOverRefused(new String(packet.requireData().readRest(), StandardCharsets.UTF_8));
             case Packet.LASTMOVE -> new PeerMessage.LastMove(zxid);
             case Packet.INSYNC -> readInSync(packet.requireData());
+            case Packet.FLUSHED -> new PeerMessage.Flushed(zxid);
             case Packet.RENEWED -> new PeerMessage.Renewed();
             case Packet.EXPIRIES -> ExpiriesCodec.read(packet);
             default -> new PeerMessage.Unrecognized(packet.type());
@@ -106,6 +108,7 @@ final class LeaderPacketCodec {
             case PeerMessage.HandOverRefused(String reason) ->
                 Packet.write(Packet.HANDOVERREFUSED, Packet.NO_ZXID, reason.getBytes(StandardCharsets.UTF_8), out);
             case PeerMessage.LastMove(Zxid zxid) -> Packet.write(Packet.LASTMOVE, zxid, out);
+            case PeerMessage.Flushed(Zxid zxid) -> Packet.write(Packet.FLUSHED, zxid, out);
             case PeerMessage.InSync(List<ServerId> voters) ->
                 Packet.writeServers(Packet.INSYNC, Packet.NO_ZXID, voters, out);
             case PeerMessage.Renewed ignored -> Packet.write(Packet.RENEWED, Packet.NO_ZXID, out);

@@ -18,7 +18,9 @@ public record PeerCapabilities(Set<Feature> features, int maxTxnBytes, int leade
         /// The server reads the packets for handovers and held clients.
         FAILOVER(2),
         /// The leader commits a txn before a session may resume on another connection.
-        LOGGED_SESSION_MOVES(4);
+        LOGGED_SESSION_MOVES(4),
+        /// The follower reads FLUSHED.
+        EARLY_COMMITS(8);
 
         /// On the wire. A bit is never used for another feature.
         final long bit;

@@ -142,6 +142,9 @@ public sealed interface PeerMessage {
     /// RENEWED: a quorum knows of all touches up to the oldest unanswered RENEW.
     record Renewed() implements FromLeader {}
 
+    /// FLUSHED: the txns up to `zxid` are committed as soon as this follower has flushed them. COMMIT still follows.
+    record Flushed(Zxid zxid) implements FromLeader {}
+
     /// EXPIRIES: a part of the leader's table of expiry times, or changes to it.
     ///
     /// @param epoch that of the leader whose table this is; 0 if a follower has none

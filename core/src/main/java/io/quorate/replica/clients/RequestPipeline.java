@@ -363,7 +363,7 @@ public final class RequestPipeline {
         boolean awaitsLeader = submit(client, xid, request, op, upstream);
         if (awaitsLeader || !client.queue().isEmpty()) {
             client.queue().add(new Client.PendingRequest(xid, request, awaitsLeader, client.identities()));
-            if (!awaitsLeader && !upstream.isRemote()) {
+            if (op.kind() != OpCode.Kind.WRITE && !upstream.isRemote()) {
                 // This read will need the state after its session's last write, which is usually the newest.
                 history.keepNewestState();
             }
@@ -442,16 +442,18 @@ public final class RequestPipeline {
                 sync(client, xid, request, leader);
                 yield true;
             }
-            case READ -> {
-                boolean synced =
-                        settings.service().linearizableReads() && request.op().showsState();
-                if (synced) {
-                    sync(client, xid, request, leader);
-                }
-                yield synced;
-            }
+            case READ -> op.showsState() && syncBeforeRead(client, xid, request, leader);
             case SESSION, INTERNAL -> false;
         };
+    }
+
+    /// @return whether the read must wait
+    private boolean syncBeforeRead(Client client, int xid, Request read, Upstream leader) {
+        if (settings.service().linearizableReads()) {
+            sync(client, xid, read, leader);
+            return true;
+        }
+        return leader.syncIfBehind(read) && syncing.add(client);
     }
 
     /// @param request a sync, or a linearizable read

@@ -31,6 +31,13 @@ public interface Upstream {
     /// committed before are applied on this server. Syncs complete in the order of the calls.
     void sync(SessionId session, int cxid, Request request, List<Identity> identities);
 
+    /// Submits a sync if this server leads, and a follower may have answered a write that `read` would miss.
+    ///
+    /// @return whether it has
+    default boolean syncIfBehind(Request read) {
+        return false;
+    }
+
     /// Asks whether the session may be resumed here. {@link RequestPipeline#onRevalidated} is called with the result.
     void revalidate(SessionId session, int timeoutMillis);
 

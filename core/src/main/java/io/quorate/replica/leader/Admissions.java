@@ -83,6 +83,7 @@ public final class Admissions {
         long waitedNanos =
                 clock.nowNanos() - askedAtNanos.getOrDefault(each.info().server(), clock.nowNanos());
         return proposals.isQuorumWith(each::isConfirmedBy)
+                && !proposals.early().mayBeAhead(each.learner())
                 && ((each.info().acceptedEpoch() > 0 && !each.info().report().outdated())
                         || membership.configurations().voterIds().stream().allMatch(voter -> isPresent(voter, each))
                         || waitedNanos >= 2 * clock.ticksNanos(settings.initLimitTicks()));

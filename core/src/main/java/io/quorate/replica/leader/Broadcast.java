@@ -220,6 +220,9 @@ public final class Broadcast implements Upstream {
             sessions.setClosing(write.session());
         }
         append(write.session(), write.cxid(), txn, write.request());
+        if (!from.equals(settings.self())) {
+            proposals.early().onForwardedWrite();
+        }
     }
 
     private Txn prepare(PeerMessage.Forward write) {
@@ -345,6 +348,11 @@ public final class Broadcast implements Upstream {
         return failure;
     }
 
+    /// A follower must get the reply to a sync or a revalidation before it applies a later txn.
+    public void allowEarlyCommits() {
+        proposals.allowEarlyCommits(pendingSyncs.limitByForwarded(forwardedRevalidations.limit(history.lastLogged())));
+    }
+
     private void sendSyncReplies(List<LinkId> origins) {
         origins.forEach(link -> outbox.emit(new Effect.SendToPeer(link, new PeerMessage.Synced())));
     }
@@ -448,6 +456,15 @@ public final class Broadcast implements Upstream {
     public void sync(SessionId session, int cxid, Request request, List<Identity> identities) {
         waiting.flush(session);
         pendingSyncs.add(null, history.lastLogged());
+    }
+
+    @Override
+    public boolean syncIfBehind(Request read) {
+        boolean mayMiss = proposals.early().mayMiss(read);
+        if (mayMiss) {
+            pendingSyncs.addUnconfirmed(proposals.early().highestAllowed());
+        }
+        return mayMiss;
     }
 
     // ---- time

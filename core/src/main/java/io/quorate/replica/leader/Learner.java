@@ -157,6 +157,10 @@ public final class Learner {
         return capabilities.has(Feature.FAILOVER);
     }
 
+    boolean commitsEarly() {
+        return !observer && capabilities.has(Feature.EARLY_COMMITS);
+    }
+
     void markKeepsExpiries() {
         keepsExpiries = true;
     }

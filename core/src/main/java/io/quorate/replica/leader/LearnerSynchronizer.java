@@ -65,6 +65,11 @@ public final class LearnerSynchronizer {
         return true;
     }
 
+    /// Whether the learner would only be sent further txns.
+    public boolean keepsHistory(Learner learner) {
+        return throttler.plan(learner, history) instanceof SyncPlan.Diff;
+    }
+
     private void execute(Learner learner, SyncPlan plan) {
         Tree tree = history.tree();
         Zxid last = tree.zxid();

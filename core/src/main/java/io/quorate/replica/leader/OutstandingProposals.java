@@ -33,6 +33,7 @@ public final class OutstandingProposals {
     private final Collection<Learner> learners;
     private final Acks acks = new Acks();
     private final ProposalWindow window;
+    private final EarlyCommits early;
 
     /// Proposed and not committed, oldest first.
     private final ArrayDeque<LoggedTxn> outstanding = new ArrayDeque<>();
@@ -53,7 +54,12 @@ public final class OutstandingProposals {
         oracle = context.oracle();
         clock = context.clock();
         this.learners = learners;
+        early = new EarlyCommits(context, learners);
         window = new ProposalWindow(context.settings().maxBacklogBytes());
+    }
+
+    public EarlyCommits early() {
+        return early;
     }
 
     ProposalWindow window() {
@@ -171,6 +177,13 @@ public final class OutstandingProposals {
             } else {
                 commit(txn);
             }
+        }
+    }
+
+    /// Lets followers commit up to `limit` by themselves, but nothing that needs the quorum of another configuration.
+    void allowEarlyCommits(Zxid limit) {
+        if (!isClosed() && reconfigZxid.equals(Zxid.UNKNOWN)) {
+            early.announce(limit);
         }
     }
 

@@ -59,6 +59,19 @@ final class PendingSyncs {
         }
     }
 
+    /// For a read at the leader that waits only for a txn, and not for a confirmation of the leadership.
+    void addUnconfirmed(Zxid awaited) {
+        long before = localSyncs.isEmpty() ? 0 : localSyncs.getLast().round();
+        localSyncs.add(new PendingSync(RequestForwarding.LOCAL, awaited, before));
+    }
+
+    /// The lower of `zxid` and the last txn before a learner's unanswered sync.
+    Zxid limitByForwarded(Zxid zxid) {
+        return learnerSyncs.isEmpty()
+                ? zxid
+                : Zxid.min(zxid, learnerSyncs.getFirst().after());
+    }
+
     boolean hasPending() {
         return !localSyncs.isEmpty() || !learnerSyncs.isEmpty();
     }

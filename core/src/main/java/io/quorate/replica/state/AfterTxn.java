@@ -13,6 +13,11 @@ public final class AfterTxn {
         waiting.add(new Waiting(zxid, action));
     }
 
+    /// The lower of `zxid` and the first txn that is waited for.
+    public Zxid limit(Zxid zxid) {
+        return waiting.isEmpty() ? zxid : Zxid.min(zxid, waiting.getFirst().zxid());
+    }
+
     /// Runs the actions that wait for `reached` or an earlier txn.
     public void runUpTo(Zxid reached) {
         while (!waiting.isEmpty() && waiting.getFirst().zxid().isAtMost(reached)) {

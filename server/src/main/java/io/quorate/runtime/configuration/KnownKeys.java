@@ -51,6 +51,7 @@ final class KnownKeys {
                 enforce.auth.schemes enableEagerACLCheck ensembleAuthName audit.enable audit.reads traceEndpoint
                 pathStats.enabled pathStats.initialDelay pathStats.delay pathStats.topPathMax
                 client.portUnification leaderServes linearizableReads watchHistoryBytes extensionOperations
+                earlyCommits
                 cnxTimeout electionPortBindRetry largeRequestThreshold request_throttle_stall_time
                 snapshotSizeFactor request_throttle_drop_stale request_stale_connection_check
                 request_stale_latency_check admin.enableServer admin.serverAddress admin.serverPort

@@ -23,7 +23,8 @@ record ServiceSection(ConfigValues values) {
                 ensemble ? newSessions : standaloneSessions(newSessions),
                 ensemble && values.propertyFlag("readonlymode.enabled", false),
                 audit(),
-                reads());
+                reads(),
+                values.flag("earlyCommits", true));
     }
 
     /// ZooKeeper has these keys since 3.9.7, with defaults of 1000 reads and 64 MB; earlier releases have no

@@ -35,7 +35,8 @@ public final class Connecting extends FollowerPhase {
                     context.settings().self(),
                     PeerCodec.PROTOCOL_VERSION,
                     context.membership().config().version(),
-                    PeerCapabilities.ofServer(context.settings().txns().maxReadBytes()),
+                    PeerCapabilities.ofServer(context.settings().txns().maxReadBytes())
+                            .with(PeerCapabilities.Feature.EARLY_COMMITS, true),
                     context.standing().report()));
         }
         return this;

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// The broadcast phase of a learner: acknowledges proposals, applies commits, and serves clients and observers.
 public final class Replicating extends LoggingPhase {
     private List<ServerId> inSync = List.of();
+    private Zxid flushedByLeader = Zxid.ZERO;
     private @Nullable ServerId handedOverTo;
     private @Nullable ServerId designatedLeader;
 
@@ -67,6 +68,7 @@ public final class Replicating extends LoggingPhase {
             case PeerMessage.Revalidated(SessionId session, boolean valid) ->
                 committedTxns.onRevalidated(session, valid, proposals.committed());
             case PeerMessage.Synced ignored -> committedTxns.onSyncReply(proposals.committed());
+            case PeerMessage.Flushed(Zxid zxid) -> flushedByLeader = zxid;
             case PeerMessage.Renewed ignored -> observers.onRenewed();
             case PeerMessage.Expiries expiries -> context.expiries().apply(expiries);
             case PeerMessage.InSync(List<ServerId> voters) -> inSync = voters;
@@ -91,7 +93,7 @@ public final class Replicating extends LoggingPhase {
 
     @Override
     public void advance() {
-        committedTxns.apply(proposals.committed());
+        committedTxns.apply(Zxid.max(proposals.committed(), Zxid.min(flushedByLeader, history.durable())));
         proposals.acknowledgeFlushed(this::acknowledge);
         committedTxns.releaseReplies();
         observers.startPendingSyncs();

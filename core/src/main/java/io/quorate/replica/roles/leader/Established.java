@@ -29,6 +29,7 @@ abstract sealed class Established extends LeaderPhase permits Serving, HandingOv
             // Send UPTODATE first, so that these learners can confirm the leadership for syncs.
             leadership.handshakes.sendUpToDate();
             leadership.stepDownFor(broadcast.confirmSyncs());
+            broadcast.allowEarlyCommits();
             leadership.handshakes.admitConfirmed();
         }
     }

@@ -12,6 +12,7 @@ import io.quorate.replica.leader.OutstandingProposals;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.ServerContext;
 import io.quorate.zab.discovery.Discovery;
+import java.util.ArrayDeque;
 import java.util.function.BiConsumer;
 
 /// Takes each learner from FOLLOWERINFO to UPTODATE. After each of its packets, the leader's phase decides whether it
@@ -26,6 +27,7 @@ final class LearnerHandshakes {
     private final Discovery discovery;
     private final OutstandingProposals proposals;
     private final Admissions admissions;
+    private final ArrayDeque<Learner> awaitingCommit = new ArrayDeque<>();
     private final BiConsumer<Learner, PeerMessage.LearnerInfo> admit = this::admit;
 
     /// The timeout that this epoch's rate of pings was chosen for. A reload changes neither.
@@ -58,9 +60,15 @@ final class LearnerHandshakes {
         }
     }
 
-    /// Goes on with the rejoining voters that have waited long enough.
+    /// Goes on with the rejoining voters that have waited long enough, and with those that wait for a commit.
     void admitConfirmed() {
         admissions.admitConfirmed(admit);
+        for (int i = awaitingCommit.size(); i > 0; i--) {
+            Learner learner = awaitingCommit.remove();
+            if (learners.all().contains(learner)) {
+                synchronize(learner);
+            }
+        }
     }
 
     private void admit(Learner learner, PeerMessage.LearnerInfo info) {
@@ -117,6 +125,10 @@ final class LearnerHandshakes {
     // ---- synchronization
 
     void synchronize(Learner learner) {
+        if (proposals.early().mayBeAhead(learner) && !synchronizer.keepsHistory(learner)) {
+            awaitingCommit.add(learner);
+            return;
+        }
         if (!synchronizer.start(learner)) {
             context.outbox()
                     .warn("Rejected observer %s: too many learners are being synchronized".formatted(learner.server()));

@@ -33,6 +33,10 @@ final class LaggingLink {
     }
 
     void deliver(PeerMessage.FromLeader message) {
+        if (message instanceof PeerMessage.Flushed) {
+            // The follower would commit by itself.
+            return;
+        }
         if (message instanceof PeerMessage.Commit commit && commit.zxid().equals(unawaited.peek())) {
             unawaited.remove();
             held.add(commit);

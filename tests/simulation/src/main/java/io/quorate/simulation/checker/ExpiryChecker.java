@@ -134,7 +134,7 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
             } else if (message instanceof PeerMessage.Renew(var touched)) {
                 touched.forEach(this::touch);
             } else if (message instanceof PeerMessage.Revalidate(SessionId session, int timeoutMillis)) {
-                decide(new Resumption(link, session));
+                decide(new Resumption(link, session), effects);
                 touch(session, timeoutMillis);
             }
         }
@@ -163,14 +163,19 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
                 .anyMatch(effect -> effect instanceof Effect.CloseConnection close
                         && close.connection().equals(handshake.connection()));
         if (!rejected && !session.equals(SessionId.NONE)) {
-            decide(new Resumption(null, session));
+            decide(new Resumption(null, session), effects);
             int timeoutMillis = Math.max(handshake.request().timeoutMillis(), minTimeoutMillis);
             mayLiveUntil.merge(session, deadline(timeoutMillis), Math::max);
         }
     }
 
-    private void decide(Resumption resumption) {
-        Decision decision = new Decision(nowNanos, deadlines.containsKey(resumption.session()));
+    private void decide(Resumption resumption, List<Effect> effects) {
+        // The leader first proposes the session's waiting writes, which may include its upgrade.
+        boolean isCreated = effects.stream()
+                .anyMatch(effect -> effect instanceof Effect.Append(LoggedTxn txn)
+                        && txn.txn() instanceof Txn.CreateSession
+                        && txn.header().session().equals(resumption.session()));
+        Decision decision = new Decision(nowNanos, isCreated || deadlines.containsKey(resumption.session()));
         decisions.computeIfAbsent(resumption, _ -> new ArrayDeque<>()).add(decision);
     }
 

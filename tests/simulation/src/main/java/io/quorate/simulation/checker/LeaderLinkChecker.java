@@ -24,6 +24,7 @@ final class LeaderLinkChecker {
     private int handOverRequests;
     private int unconfirmedReports;
     private boolean keepsExpiries;
+    private boolean commitsEarly;
 
     /// The last txn that was sent to the learner.
     private Zxid sent = Zxid.ZERO;
@@ -72,6 +73,7 @@ final class LeaderLinkChecker {
             // ZooKeeper and earlier releases do not know these packets.
             case PeerMessage.HandOver _, PeerMessage.InSync _ -> expect(supportsFailover && active, message);
             case PeerMessage.Expiries _ -> expect(keepsExpiries && active, message);
+            case PeerMessage.Flushed _ -> expect(commitsEarly && active, message);
             case PeerMessage.Renewed _ -> expect(unconfirmedReports-- > 0, message);
             case PeerMessage.LastMove _ -> expect(supportsFailover && !newLeaderSent, message);
             case PeerMessage.HandOverRefused _ -> expect(handOverRequests-- > 0, message);
@@ -94,6 +96,7 @@ final class LeaderLinkChecker {
             case PeerMessage.LearnerInfo info -> {
                 expect(learner == null, message);
                 learner = info.server();
+                commitsEarly = info.capabilities().has(Feature.EARLY_COMMITS) && !info.observer();
                 supportsFailover = info.capabilities().has(Feature.FAILOVER);
             }
             case PeerMessage.AckEpoch ack -> {

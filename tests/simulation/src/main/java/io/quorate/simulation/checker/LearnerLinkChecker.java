@@ -129,6 +129,7 @@ final class LearnerLinkChecker {
                     PeerMessage.HandOverRefused _,
                     PeerMessage.InSync _,
                     PeerMessage.Renewed _,
+                    PeerMessage.Flushed _,
                     PeerMessage.Expiries _ -> expect(stage == Stage.ACTIVE && leaderSupportsFailover, message);
             case PeerMessage.Unrecognized _ -> expect(false, message);
         }

@@ -135,6 +135,7 @@ record MessageChecker(
             case PeerMessage.Diff(Zxid zxid) -> checkOwn(leader, proposals.require(zxid, "offers", leader));
             case PeerMessage.Trunc(Zxid zxid) -> checkOwn(leader, proposals.require(zxid, "offers", leader));
             case PeerMessage.Snap(Zxid zxid, var _) -> checkOwn(leader, proposals.require(zxid, "offers", leader));
+            case PeerMessage.Flushed _ -> counters.count("early commit allowed");
             case PeerMessage.InSync(List<ServerId> voters) -> checkInSync(leader, voters);
             case PeerMessage.UpToDate _,
                     PeerMessage.LeaderPing _,
@@ -190,15 +191,14 @@ record MessageChecker(
             case PeerMessage.CommitAndActivate _,
                     PeerMessage.HandOver _,
                     PeerMessage.InSync _,
+                    PeerMessage.Flushed _,
                     PeerMessage.Expiries _,
                     PeerMessage.Unrecognized _ -> throw illegal(master, message);
         };
         TxnHistory txnHistory = proposals.require(zxid, "forwards", master);
         checkOwn(master, txnHistory);
-        if (!txnHistory.isCommitted()) {
-            throw Guarantee.I_QUORUM_COMMIT.violation(
-                    "server %s sends an observer %s, which is not committed", master, txnHistory);
-        }
+        // It may be the first to know.
+        commits.commit(master, txnHistory);
     }
 
     /// A COMMIT that is sent during synchronization counts only once the leader's epoch is established.

@@ -35,6 +35,7 @@ public final class ZabChecker implements SimulationListener {
     private final ConfigChainChecker chain;
     private final ProposalChecker proposals = new ProposalChecker();
     private final EpochChecker epochs = new EpochChecker();
+    private final LeaderReadChecker leaderReads = new LeaderReadChecker();
     private final CommitChecker commits;
     private final AppliedChecker applied;
     private final MessageChecker messages;
@@ -191,6 +192,7 @@ public final class ZabChecker implements SimulationListener {
             staleness.ticked(server, nowNanos);
         }
         messages.onEvent(server, event);
+        leaderReads.onEvent(server, event, commits.last());
         for (Effect effect : effects) {
             if (effect instanceof Effect.StateChanged(ServerState state, String detail)
                     && state == ServerState.LEADING
@@ -355,7 +357,10 @@ public final class ZabChecker implements SimulationListener {
     private void checkAfterStep(TrackedServer server, Effect effect, ServerState before) {
         if (effect instanceof Effect.SendToClient(var _, var message) && before == ServerState.LOOKING) {
             checkReadOnlyReply(server, message);
-        } else if (effect instanceof Effect.SendToClient(var _, var message)) {
+        } else if (effect instanceof Effect.SendToClient(var connection, var message)) {
+            if (message instanceof ServerMessage.Reply reply) {
+                leaderReads.onReply(server, connection, reply);
+            }
             commits.onSentToClient(server, message, proposals);
             if (server.state == before) {
                 staleness.onReply(server);

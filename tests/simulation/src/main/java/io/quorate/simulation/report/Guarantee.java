@@ -30,6 +30,7 @@ public enum Guarantee {
     I_HOLD_SILENT,
     I_INITIAL_HISTORY,
     I_INTEGRITY,
+    I_LEADER_READ,
     I_LIVENESS,
     I_LOCAL,
     I_LOCAL_PRIMARY,

@@ -148,6 +148,7 @@ final class ModelFollower implements ModelRole {
                     PeerMessage.InSync _,
                     PeerMessage.LastMove _,
                     PeerMessage.Renewed _,
+                    PeerMessage.Flushed _,
                     PeerMessage.Expiries _,
                     PeerMessage.Unrecognized _ -> {
                 // Replies to client requests or messages for observers; the model has no use for either.

@@ -1,0 +1,121 @@
+package io.quorate.replica.leader;
+
+import io.quorate.model.ServerId;
+import io.quorate.model.ZnodePath;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.replica.state.History;
+import io.quorate.replica.state.ServerContext;
+import io.quorate.tree.Znode;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Sends FLUSHED to the followers that are a quorum with this leader. They then commit what they have flushed too,
+/// a round trip before COMMIT arrives. See `docs/decisions/sync-by-quorum.md`.
+public final class EarlyCommits {
+    private static final int MAX_ANCESTORS = 8;
+
+    private final ServerContext context;
+    private final History history;
+    private final Collection<Learner> learners;
+
+    /// What each server may have committed. It outlasts the server's link.
+    private final Map<ServerId, Zxid> allowed = new HashMap<>();
+
+    private Zxid highestAllowed = Zxid.ZERO;
+    private Zxid considered = Zxid.ZERO;
+    private Zxid lastForwarded = Zxid.ZERO;
+
+    EarlyCommits(ServerContext context, Collection<Learner> learners) {
+        this.context = context;
+        history = context.history();
+        this.learners = learners;
+    }
+
+    /// A client of another server waits for the last proposal. The leader's own clients would gain nothing.
+    void onForwardedWrite() {
+        lastForwarded = history.lastLogged();
+    }
+
+    /// @param limit later txns must wait for their COMMIT
+    void announce(Zxid limit) {
+        Zxid flushed = Zxid.min(Zxid.min(history.durable(), lastForwarded), limit);
+        if (flushed.isAtMost(considered) || isApplied(flushed)) {
+            return;
+        }
+        considered = flushed;
+        if (!context.settings().service().earlyCommits() || isMixed()) {
+            return;
+        }
+        for (Learner learner : learners) {
+            ServerId server = learner.server();
+            if (server != null
+                    && learner.commitsEarly()
+                    && learner.stage() == Learner.Stage.ACTIVE
+                    && isQuorumWith(server)) {
+                learner.send(new PeerMessage.Flushed(flushed));
+                allowed.put(server, flushed);
+                highestAllowed = flushed;
+            }
+        }
+    }
+
+    /// The clients of the other follower would see each write a round trip after its reply.
+    private boolean isMixed() {
+        for (Learner learner : learners) {
+            if (learner.server() != null && !learner.isObserver() && !learner.commitsEarly()) {
+                return true;
+            }
+        }
+        return context.peerTxnLimits().possibleZooKeeper(context.membership().configurations()) != null;
+    }
+
+    private boolean isQuorumWith(ServerId server) {
+        return context.membership().config().isQuorum(List.of(context.settings().self(), server));
+    }
+
+    private boolean isApplied(Zxid zxid) {
+        return zxid.isAtMost(history.tree().zxid());
+    }
+
+    /// Whether the learner may have committed txns that this server's tree lacks. That tree must not replace its
+    /// history then: they would be on one disk only.
+    public boolean mayBeAhead(Learner learner) {
+        return !isApplied(allowed.getOrDefault(learner.server(), Zxid.ZERO));
+    }
+
+    Zxid highestAllowed() {
+        return highestAllowed;
+    }
+
+    /// Whether this server's tree may lack a change of the result that a follower has already shown.
+    boolean mayMiss(Request read) {
+        if (isApplied(highestAllowed)) {
+            return false;
+        }
+        String path = read.path();
+        return switch (read.op()) {
+            case EXISTS, GET_DATA, GET_ACL, GET_CHILDREN, GET_CHILDREN2 -> path == null || isChanging(path);
+            default -> true;
+        };
+    }
+
+    private boolean isChanging(String path) {
+        if (path.startsWith("/zookeeper/quota/")) {
+            // The usage of a quota changes without its stat.
+            return true;
+        }
+        String nearest = path;
+        Znode before = history.tree().find(path);
+        // A missing znode may be created and deleted again, which only the stat of its nearest ancestor shows.
+        for (int i = 0; before == null && i < MAX_ANCESTORS && ZnodePath.isValid(nearest); i++) {
+            nearest = ZnodePath.parent(nearest);
+            before = history.tree().find(nearest);
+        }
+        Znode after = history.newestTree().find(nearest);
+        return before == null || after == null || !before.storedStat().equals(after.storedStat());
+    }
+}

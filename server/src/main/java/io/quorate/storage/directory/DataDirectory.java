@@ -283,6 +283,10 @@ public final class DataDirectory implements Closeable {
     /// Returns once the marker, or its removal, is durable.
     public void saveRejoin(RejoinMarker marker) {
         checkNotDamaged();
+        if (marker == RejoinMarker.NONE) {
+            // A leader without txns has sent nothing, and epochs alone would look like lost data.
+            log.establishPrecondition();
+        }
         rejoinFiles.saveMarker(marker);
         if (marker == RejoinMarker.NONE) {
             SetAside.deleteAllBut(this, SetAside.RETAINED);

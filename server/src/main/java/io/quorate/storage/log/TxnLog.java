@@ -208,6 +208,18 @@ public final class TxnLog {
         precondition = newPrecondition;
     }
 
+    /// Runs it now, unless it has run.
+    public void establishPrecondition() {
+        try {
+            if (precondition != null) {
+                precondition.establish();
+                precondition = null;
+            }
+        } catch (IOException cause) {
+            throw fail("cannot write the first snapshot", cause);
+        }
+    }
+
     /// Whether the disk has failed.
     public boolean hasFailed() {
         return failure != null;
@@ -215,10 +227,7 @@ public final class TxnLog {
 
     private Disk.Output createFile(LogFile newFile) throws IOException {
         filePath = newFile.path();
-        if (precondition != null) {
-            precondition.establish();
-            precondition = null;
-        }
+        establishPrecondition();
         Invariant.check(!disk.exists(newFile.path()), "%s exists although %s is new", newFile, newFile.first());
         boolean isSyncedAndExtended = settings.forceSync() && settings.preallocBytes() > 0;
         Path unfinished = directory.resolve(UNFINISHED);

@@ -56,6 +56,23 @@ final class EarlyCommitScenarioTest {
         scenario.until("the read is answered", read::isAnswered);
     }
 
+    /// I-FIFO: the leader flushes both writes before it can answer the sync between them.
+    @Test
+    void aWriteDoesNotOvertakeTheSyncBeforeIt() {
+        Scenario scenario = Scenario.of(3).startAll();
+        ScriptedClient writer = scenario.client(scenario.followers()[0]);
+        loseAcks(scenario);
+
+        var _ = writer.createAsync("/first");
+        var _ = writer.syncAsync();
+        ScriptedClient.Pending second = writer.createAsync("/second");
+        scenario.pass(1);
+        scenario.clearRules();
+        scenario.client(scenario.leader()).create("/later");
+
+        scenario.until("the second write is answered", second::isAnswered);
+    }
+
     /// It would vote again without the txn, which only the leader has now.
     @Test
     void aFollowerThatHasLostItsDiskGetsNoOlderSnapshot() {

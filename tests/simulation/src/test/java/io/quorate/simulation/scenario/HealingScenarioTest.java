@@ -22,6 +22,21 @@ final class HealingScenarioTest {
         return Scenario.of(3, changes.andThen(settings -> settings.guards = new GuardSettings(true, 0)));
     }
 
+    /// It has got neither a snapshot nor a txn.
+    @Test
+    void aServerThatHasRejoinedAnEnsembleWithoutTxnsFindsItsFilesComplete() {
+        Scenario scenario = three(_ -> {}).startAll();
+        scenario.pass(5);
+        scenario.crash(1);
+        scenario.faults().data().wipe(1);
+        scenario.start(1).pass(1);
+        Match.Latch rejoins = scenario.watch(1, Match.emits(Effect.SaveRejoin.class));
+
+        scenario.restart(1);
+
+        assertThat(rejoins.hasMatched()).isFalse();
+    }
+
     /// I-REJOIN: the reconfiguration does not synchronize the new voter again.
     @Test
     void aServerThatBecameAVoterWhileItFollowedIsRecognizedWhenItComesBackEmpty() {

@@ -256,7 +256,7 @@ class AdmissionTest {
     }
 
     private Zxid lastZxid() {
-        return Zxid.max(ensemble.status(1).zxid(), ensemble.status(3).zxid());
+        return ensemble.status(3).zxid();
     }
 
     private static final List<Request> FORBIDDEN_WRITES = List.of(

@@ -128,7 +128,7 @@ public final class ConnectedLearners {
         for (Learner learner : all()) {
             if (learner.isAtLeast(Learner.Stage.ACTIVE)) {
                 learner.send(ping);
-                pings.put(learner.link(), learner.nextPingNumber());
+                pings.put(learner.link(), learner.nextPingNumber(clock.nowNanos()));
             }
         }
         return pings;

@@ -12,10 +12,14 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /// Sends FLUSHED to the followers that are a quorum with this leader. They then commit what they have flushed too,
 /// a round trip before COMMIT arrives. See `docs/decisions/sync-by-quorum.md`.
 public final class EarlyCommits {
+    /// With a nearer follower, COMMIT comes about as soon, and the further packets cost throughput.
+    private static final long MIN_ROUND_TRIP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
     private static final int MAX_ANCESTORS = 8;
 
     private final ServerContext context;
@@ -47,7 +51,7 @@ public final class EarlyCommits {
             return;
         }
         considered = flushed;
-        if (!context.settings().service().earlyCommits() || isMixed()) {
+        if (!context.settings().service().earlyCommits() || hasNearFollower() || isMixed()) {
             return;
         }
         for (Learner learner : learners) {
@@ -61,6 +65,17 @@ public final class EarlyCommits {
                 highestAllowed = flushed;
             }
         }
+    }
+
+    private boolean hasNearFollower() {
+        for (Learner learner : learners) {
+            if (learner.commitsEarly()
+                    && learner.takesPartInFailover()
+                    && learner.roundTripNanos() < MIN_ROUND_TRIP_NANOS) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// The clients of the other follower would see each write a round trip after its reply.

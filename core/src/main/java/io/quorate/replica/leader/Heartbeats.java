@@ -107,7 +107,7 @@ public final class Heartbeats {
         renewals.onHeartbeat(quorumContactNanos);
         for (Learner learner : learners) {
             if (learner.getsHeartbeats() && intervalNanos < halfTickNanos()) {
-                learner.nextPingNumber();
+                learner.nextPingNumber(clock.nowNanos());
                 learner.send(new PeerMessage.LeaderPing(history.lastLogged()));
             }
         }

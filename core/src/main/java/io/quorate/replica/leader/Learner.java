@@ -23,6 +23,8 @@ public final class Learner {
     /// `quorate backup` connects as an observer with at least this id, far above the ids of members.
     public static final long FIRST_BACKUP_ID = 1_000_000;
 
+    private static final int MIN_PINGS = 10;
+
     /// The learner's progress through discovery and synchronization.
     public enum Stage {
         CONNECTED,
@@ -73,6 +75,9 @@ public final class Learner {
     private long pingsSent;
 
     private long pingsAnswered;
+    private long timedPing;
+    private long timedPingNanos;
+    private long minRoundTripNanos = Long.MAX_VALUE;
 
     /// The oldest unacknowledged proposal and the newest one sent after it. These two are enough to measure the lag.
     private @Nullable Zxid oldestUnacked;
@@ -313,7 +318,11 @@ public final class Learner {
         return lastPacketNanos < nanos && lastProgressNanos < nanos;
     }
 
-    long nextPingNumber() {
+    long nextPingNumber(long nowNanos) {
+        if (pingsAnswered >= timedPing) {
+            timedPing = pingsSent + 1;
+            timedPingNanos = nowNanos;
+        }
         return ++pingsSent;
     }
 
@@ -322,7 +331,14 @@ public final class Learner {
     }
 
     void onPingReply() {
-        pingsAnswered++;
+        if (++pingsAnswered == timedPing) {
+            minRoundTripNanos = Math.min(minRoundTripNanos, lastPacketNanos - timedPingNanos);
+        }
+    }
+
+    /// The shortest on this link, which leaves out load and pauses. Zero at first, as a new process answers slowly.
+    long roundTripNanos() {
+        return pingsAnswered < MIN_PINGS ? 0 : minRoundTripNanos;
     }
 
     long pingsAnswered() {

@@ -43,7 +43,7 @@ class PendingSyncsTest {
 
     private void ping() {
         Map<LinkId, Long> pings = new LinkedHashMap<>();
-        learners.forEach(learner -> pings.put(learner.link(), learner.nextPingNumber()));
+        learners.forEach(learner -> pings.put(learner.link(), learner.nextPingNumber(0)));
         syncs.onRoundStarted(pings);
         syncs.checkPingReplies(learners);
     }

@@ -5,11 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.simulation.world.EnsembleSettings;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /// A follower answers a write before the leader has its ACK.
 final class EarlyCommitScenarioTest {
+    private static Scenario farApart(int servers, Consumer<EnsembleSettings.Builder> changes) {
+        Scenario scenario = Scenario.of(servers, settings -> {
+            settings.latencyMicros = 5000;
+            changes.accept(settings);
+        });
+        // The leader measures the distance first.
+        scenario.startAll().pass(15);
+        return scenario;
+    }
+
     private static void loseAcks(Scenario scenario) {
         scenario.pass(1);
         scenario.drop(scenario.leader(), Match.receives(PeerMessage.Ack.class));
@@ -17,7 +29,7 @@ final class EarlyCommitScenarioTest {
 
     @Test
     void theWriteSurvivesItsLeader() {
-        Scenario scenario = Scenario.of(3).startAll();
+        Scenario scenario = farApart(3, _ -> {});
         int leader = scenario.leader();
         ScriptedClient writer = scenario.client(scenario.followers()[0]);
         loseAcks(scenario);
@@ -36,7 +48,7 @@ final class EarlyCommitScenarioTest {
     /// I-LEADER-READ: also if a later proposal has removed the znode again.
     @Test
     void onlyTheLeadersReadsOfThatZnodeWait() {
-        Scenario scenario = Scenario.of(3).startAll();
+        Scenario scenario = farApart(3, _ -> {});
         ScriptedClient writer = scenario.client(scenario.followers()[0]);
         ScriptedClient reader = scenario.client(scenario.leader());
         ScriptedClient remover = scenario.client(scenario.leader());
@@ -59,7 +71,7 @@ final class EarlyCommitScenarioTest {
     /// I-FIFO: the leader flushes both writes before it can answer the sync between them.
     @Test
     void aWriteDoesNotOvertakeTheSyncBeforeIt() {
-        Scenario scenario = Scenario.of(3).startAll();
+        Scenario scenario = farApart(3, _ -> {});
         ScriptedClient writer = scenario.client(scenario.followers()[0]);
         loseAcks(scenario);
 
@@ -76,7 +88,7 @@ final class EarlyCommitScenarioTest {
     /// It would vote again without the txn, which only the leader has now.
     @Test
     void aFollowerThatHasLostItsDiskGetsNoOlderSnapshot() {
-        Scenario scenario = Scenario.of(3).startAll();
+        Scenario scenario = farApart(3, _ -> {});
         int follower = scenario.followers()[0];
         ScriptedClient writer = scenario.client(follower);
         loseAcks(scenario);
@@ -97,9 +109,11 @@ final class EarlyCommitScenarioTest {
     }
 
     @Test
-    void fiveVotersAndMixedEnsemblesWaitForTheCommit() {
-        for (Scenario scenario : List.of(Scenario.of(5), Scenario.mixed(3, 0b001))) {
-            scenario.startAll();
+    void fiveVotersMixedEnsemblesAndNearServersWaitForTheCommit() {
+        for (Scenario scenario : List.of(
+                farApart(5, _ -> {}),
+                farApart(3, Scenario.zooKeepers(0b001)),
+                farApart(3, settings -> settings.latencyMicros = 100))) {
             var flushed = scenario.watchAll(Match.sends(PeerMessage.Flushed.class));
 
             for (int server = 2; server <= 3; server++) {

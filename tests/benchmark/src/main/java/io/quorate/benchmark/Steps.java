@@ -17,6 +17,7 @@ import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.ensemble.Fault;
 import io.quorate.benchmark.recipes.Library;
 import io.quorate.benchmark.workload.ClientLayout;
+import io.quorate.benchmark.workload.FirstSeconds;
 import io.quorate.benchmark.workload.FixedRateLoad;
 import io.quorate.benchmark.workload.KeyLocks;
 import io.quorate.benchmark.workload.LeaderFault;
@@ -94,6 +95,7 @@ final class Steps {
             new Step("sessions-20", new Sessions(20)),
             new Step("ensemble-set-30x20-spread", load(SET, 30, 20, ENSEMBLE, SPREAD)),
             new Step("ensemble-set-1-follower", load(SET, 1, 1, ENSEMBLE, FOLLOWER)),
+            new Step("first-seconds", new FirstSeconds(load(SET, 30, 10, ENSEMBLE, SPREAD))),
             new Step("recipe-threads", Recipe.THREADS),
             new Step("recipe-threads-gated", Recipe.THREADS_GATED),
             new Step("recipe-keys", new KeyLocks(Library.QUORATE)),

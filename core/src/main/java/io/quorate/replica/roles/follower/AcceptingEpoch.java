@@ -1,5 +1,6 @@
 package io.quorate.replica.roles.follower;
 
+import io.quorate.model.Sentence;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Event;
@@ -12,6 +13,7 @@ final class AcceptingEpoch extends FollowerPhase {
     final PeerMessage.LeaderInfo leaderInfo;
     final DeferredSnapshot deferredSnapshot;
     private boolean isAcknowledged;
+    private boolean hidesTxns;
 
     AcceptingEpoch(Connecting previous, PeerMessage.LeaderInfo leaderInfo) {
         super(previous);
@@ -54,7 +56,12 @@ final class AcceptingEpoch extends FollowerPhase {
         } else if (deferredSnapshot.mayReportHistory(context.needsSnapshot(), currentEpoch.isPresent())) {
             link.send(new PeerMessage.AckEpoch(history.lastLogged(), currentEpoch));
         } else {
-            link.send(new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.empty()));
+            hidesTxns = history.lastLogged().isAfter(Zxid.ZERO);
+            // A leader without txns would take an empty history for its own. No leader has a later epoch.
+            boolean mayBeEmpty =
+                    role.knowsLeader() && context.election().vote().zxid().equals(Zxid.ZERO);
+            Zxid reported = hidesTxns && mayBeEmpty ? Zxid.startOf(history.acceptedEpoch() + 1) : Zxid.ZERO;
+            link.send(new PeerMessage.AckEpoch(reported, OptionalLong.empty()));
         }
     }
 
@@ -62,6 +69,10 @@ final class AcceptingEpoch extends FollowerPhase {
     public FollowerPhase onPacket(PeerMessage.FromLeader message) {
         if (!isAcknowledged) {
             return super.onPacket(message);
+        }
+        if (hidesTxns && message instanceof PeerMessage.Diff(Zxid end) && end.equals(Zxid.ZERO)) {
+            link.fail(Sentence.of("needs a snapshot, but %s has no txns and sends none", role.master()));
+            return this;
         }
         return switch (message) {
             case PeerMessage.Diff ignored -> startSync(SyncMode.DIFF);

@@ -120,7 +120,8 @@ final class EpochChecker {
                     "server %s accepts epoch %s with %s, but its disk has acceptedEpoch %s, currentEpoch %s",
                     learner, epoch, ack, disk.acceptedEpoch(), disk.currentEpoch());
         }
-        boolean reportsNoHistory = !counts && ack.lastZxid().equals(Zxid.ZERO);
+        boolean reportsNoHistory =
+                !counts && (ack.lastZxid().equals(Zxid.ZERO) || ack.lastZxid().equals(Zxid.startOf(epoch + 1)));
         if (!reportsNoHistory) {
             checkReported(learner, ack.lastZxid(), "ACKEPOCH");
         }

@@ -12,6 +12,8 @@ import io.quorate.replica.NewSessions;
 import io.quorate.replica.Rejoin;
 import io.quorate.simulation.world.EnsembleSettings;
 import io.quorate.simulation.world.Membership;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -20,6 +22,30 @@ import org.junit.jupiter.api.Test;
 final class HealingScenarioTest {
     private static Scenario three(Consumer<EnsembleSettings.Builder> changes) {
         return Scenario.of(3, changes.andThen(settings -> settings.guards = new GuardSettings(true, 0)));
+    }
+
+    /// I-EPOCH-HISTORY: without its first snapshot it cannot truncate, and an empty history looks like the leader's.
+    @Test
+    void theOnlyTxnIsDroppedUnderALeaderWithoutTxns() throws IOException {
+        Scenario scenario = three(_ -> {}).startAll();
+        scenario.drop(3, Match.sends(PeerMessage.Proposal.class));
+        scenario.killAfter(3, Match.handles(Event.LogFlushed.class));
+        ScriptedClient client = new ScriptedClient(scenario, 99, 10_000);
+        client.startConnecting(3);
+        scenario.awaitDown(3);
+        client.disconnect();
+        scenario.clearRules();
+        scenario.awaitLeader(1, 2);
+
+        scenario.isolate(3);
+        scenario.launch(3);
+        scenario.pass(5);
+        scenario.machine(3).disk().delete(Path.of("/data/version-2/snapshot.0"));
+        scenario.heal();
+        scenario.awaitServing(3);
+
+        assertThat(scenario.syncModeOf(3)).isEqualTo("snap");
+        scenario.assertConverges();
     }
 
     /// It has got neither a snapshot nor a txn.

@@ -49,6 +49,7 @@ export const ELECTIONS = {
   'the heap of this observer is too small for a tree of %d bytes': '该 observer 的堆内存放不下 %s 字节的数据树',
   'leader %s has timed out': 'leader %s 没有响应',
   'the epoch is established; reconnects to request a snapshot': 'epoch 已经开始，需要一个快照',
+  'needs a snapshot, but %s has no txns and sends none': '需要快照，但 %s 没有任何事务，未发送快照',
   'cannot truncate the log to zxid %s, which it does not contain': '日志中没有可以截断到的事务 %s',
   'leader %s proposes epoch %d, but the accepted epoch is already %d': 'leader %s 提议 epoch %s，但已承诺 %s',
   'leader %s lacks committed txns; reconnects to keep them aside': 'leader %s 缺少已提交的事务；重新连接以另行保存这些事务',

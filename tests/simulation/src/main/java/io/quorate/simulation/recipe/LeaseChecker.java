@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -38,7 +39,7 @@ final class LeaseChecker {
     private final Set<String> owners = new HashSet<>();
 
     /// The zxids in which each session has created contenders.
-    private final Map<SessionId, TreeSet<Long>> created = new HashMap<>();
+    private final Map<SessionId, NavigableSet<Long>> created = new HashMap<>();
 
     /// The czxids of the znodes that an operator has deleted. Only the guard protects such a lease.
     private final Set<Long> evicted = new HashSet<>();
@@ -140,7 +141,7 @@ final class LeaseChecker {
         }
     }
 
-    private TreeSet<Long> createdBy(SessionId session) {
+    private NavigableSet<Long> createdBy(SessionId session) {
         return created.computeIfAbsent(session, _ -> new TreeSet<>());
     }
 

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The further waiters that may hold the znode of a {@link Place}, one after the other, without asking a server.
-/// They arrived before it was created, so they overtake nobody.
+/// They arrived before it was created, so the order of arrival is kept.
 ///
 /// Each needs a fencing token between that of the znode and that of the next contender. So an empty write for each
 /// follows the create, and shares its flush. If no contender has queued by then, these zxids are free.

@@ -314,7 +314,7 @@ class_path() {
   local LC_ALL=C jar own="" path=""
   for jar in "$1"/*.jar; do
     case ${jar##*/} in
-      quorate-*) own=$own:$jar ;;
+      quorate-* | zookeeper-mains-*) own=$own:$jar ;;
       # core-VERSION.jar is a former name of quorate-core-VERSION.jar.
       *) [ -e "$1/quorate-${jar##*/}" ] || path=$path:$jar ;;
     esac

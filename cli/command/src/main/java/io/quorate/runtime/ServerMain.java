@@ -20,6 +20,11 @@ import org.slf4j.LoggerFactory;
 /// Runs a server: `ServerMain <zoo.cfg>`, or `ServerMain <port> <dataDir> [tickTime] [maxClientCnxns]` for a
 /// standalone one. Exit codes: see {@link ExitCode}.
 public final class ServerMain {
+    static {
+        // Before the logger, whose classes take a fifth of the start.
+        ClassPreloader.start();
+    }
+
     private static final Logger LOG = LoggerFactory.getLogger(ServerMain.class);
     private static final String USAGE = "Usage: ServerMain configfile | port datadir [ticktime] [maxcnxns]";
     private static final int MAX_ARGUMENTS = 4;

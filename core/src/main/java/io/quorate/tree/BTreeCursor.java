@@ -14,6 +14,10 @@ final class BTreeCursor implements Iterator<Object> {
 
     private final int[] indexes;
 
+    /// Prevents the JIT compiler from eliminating the prefetching reads.
+    @SuppressWarnings("UnusedVariable")
+    private int touched;
+
     BTreeCursor(CopyOnWriteBTree<?> tree) {
         this.tree = tree;
         stride = tree.leafStride();
@@ -71,6 +75,18 @@ final class BTreeCursor implements Iterator<Object> {
         Object key = CopyOnWriteBTree.key(pages[0], stride, indexes[0]++);
         skipExhaustedLeaf();
         return key;
+    }
+
+    /// At the start of a leaf, reads from all its keys that are arrays, so that the CPU handles their cache misses in
+    /// parallel.
+    void prefetchLeaf() {
+        if (indexes[0] == 0) {
+            int sum = 0;
+            for (Object key : pages[0]) {
+                sum += key instanceof byte[] bytes ? bytes[bytes.length - 1] + bytes[bytes.length >> 1] : 0;
+            }
+            touched = sum;
+        }
     }
 
     /// Like {@link #next}, but returns the key with its value.

@@ -63,6 +63,7 @@ final class ZnodeWalk implements Iterator<ZnodeView>, ZnodeView {
             return this;
         }
         Level level = levels.element();
+        level.children.prefetchLeaf();
         Object child = level.children.next();
         if (!level.children.hasNext()) {
             levels.pop();

@@ -189,7 +189,7 @@ record ServerAssembly(
         return stats;
     }
 
-    /// Only the replica's thread may queue work for the storage thread, as it flushes by itself when none is queued.
+    /// Only the replica's thread may queue work for the storage thread.
     private static Executor viaLoop(ReplicaLoop loop, StorageThread storage) {
         return task -> loop.ask(replica -> {
             storage.addTask(task);

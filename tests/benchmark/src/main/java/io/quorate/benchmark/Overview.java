@@ -38,6 +38,7 @@ final class Overview {
     private static final List<Line> THROUGHPUT = Stream.concat(
                     PIPELINED.stream(),
                     Stream.of(
+                            new Line("three servers: write, the first ten seconds", "first-seconds", OPERATIONS),
                             new Line("three servers: one client writes", "ensemble-set-1", OPERATIONS),
                             new Line("one server: one client writes", "set-1", OPERATIONS),
                             new Line("three servers: write 10 KB", "ensemble-set-10k-10x10-spread", OPERATIONS),
@@ -46,6 +47,9 @@ final class Overview {
 
     private static final List<Line> LATENCY = List.of(
             new Line("three servers: one client writes", "ensemble-set-1", P50),
+            new Line("three servers: one client at half load", "ensemble-set-1-paced", P50),
+            new Line("at a follower: one client writes", "ensemble-set-1-follower", P50),
+            new Line("at a follower: one client at half load", "ensemble-set-1-follower-paced", P50),
             new Line("three servers: writes at half load", "ensemble-set-30x20-paced", P50),
             new Line("one server: one client writes", "set-1", P50),
             new Line("one server: one client reads", "get-1", P50));
@@ -143,7 +147,7 @@ final class Overview {
                         table("operations per second", THROUGHPUT),
                         table("CPU time per operation, µs", with(SERVER_CPU, THROUGHPUT)))
                 + section("Latency", """
-                        One request at a time. At half load, 30 clients write at half of the slowest server's throughput.
+                        One request at a time. At half load, one client or 30 write at a fixed rate: half of the slowest server's throughput.
                         """, table("median, ms", LATENCY), table("p99.9, ms", with(P999, LATENCY)))
                 + CoresTable.of(summary, origin)
                 + FailoverTable.of(summary, origin)

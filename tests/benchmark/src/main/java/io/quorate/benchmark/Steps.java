@@ -39,7 +39,7 @@ final class Steps {
     private static final EnsembleSpec STANDALONE_8_CORES = STANDALONE.withProcessors(8);
     private static final EnsembleSpec ENSEMBLE_8_CORES = ENSEMBLE.withProcessors(8);
 
-    /// `quorate bench` without options: the figures of `performance.md`, within 40 minutes on two processors.
+    /// `quorate bench` without options: the figures of `performance.md`, in about 45 minutes on two processors.
     ///
     /// New servers are warmed up four times as long as a step says. A step has a short warm-up only if
     /// those before have run the same requests, or if it does not depend on the speed of the code. Writes
@@ -50,9 +50,12 @@ final class Steps {
             new Step("ensemble-get-30x10-spread", 3, 1, 5, load(GET, 30, 10, ENSEMBLE, SPREAD)),
             new Step("ensemble-set-30x10-spread", 5, 2, 15, load(SET, 30, 10, ENSEMBLE, SPREAD)),
             new Step("ensemble-create-30x10-spread", 5, 2, 10, load(CREATE, 30, 10, ENSEMBLE, SPREAD)),
-            new Step("ensemble-set-30x20-paced", 3, 2, 2, new FixedRateLoad(load(SET, 30, 20, ENSEMBLE, LEADER))),
+            new Step("ensemble-set-30x20-paced", 5, 2, 2, new FixedRateLoad(load(SET, 30, 20, ENSEMBLE, LEADER))),
             // A single client takes other paths through the code, and needs seconds to make them hot.
             new Step("ensemble-set-1", 3, 1, 10, load(SET, 1, 1, ENSEMBLE, LEADER)),
+            new Step("ensemble-set-1-follower", 3, 1, 1, load(SET, 1, 1, ENSEMBLE, FOLLOWER)),
+            new Step("ensemble-set-1-paced", 5, 5, 1, new FixedRateLoad(load(SET, 1, 1, ENSEMBLE, LEADER))),
+            new Step("ensemble-set-1-follower-paced", 3, 2, 1, new FixedRateLoad(load(SET, 1, 1, ENSEMBLE, FOLLOWER))),
             // Large values come last, as they leave the most data behind.
             new Step("ensemble-set-10k-10x10-spread", 3, 2, 3, load(SET_10K, 10, 10, ENSEMBLE, SPREAD)),
             new Step("set-30x10", 5, 2, 8, load(SET, 30, 10, STANDALONE, LEADER)),
@@ -65,14 +68,15 @@ final class Steps {
             new Step("cores-get-30x10", 3, 2, 6, load(GET, 30, 10, STANDALONE_8_CORES, LEADER)),
             new Step("cores-ensemble-set-30x10-spread", 3, 2, 8, load(SET, 30, 10, ENSEMBLE_8_CORES, SPREAD)),
             // New servers for each measurement.
-            new Step("start", 3, 1, 1, new Start(/* cached= */ false)),
+            new Step("start", 7, 1, 1, new Start(/* cached= */ false)),
             new Step("start-cached", 3, 1, 1, new Start(/* cached= */ true)),
+            new Step("first-seconds", 5, 1, 1, new FirstSeconds(load(SET, 30, 10, ENSEMBLE, SPREAD))),
             new Step("ensemble-memory-sessions", 3, 1, 1, Memory.SESSIONS),
             new Step("memory-empty", 3, 1, 1, Memory.EMPTY),
             new Step("memory-burst", 3, 1, 1, Memory.BURST),
             new Step("memory-filled-1000000", 3, 1, 1, Memory.FILLED),
             // Three servers.
-            new Step("failover-stopped", 3, 1, 4, new LeaderFault(Fault.STOPPED)),
+            new Step("failover-stopped", 5, 1, 4, new LeaderFault(Fault.STOPPED)),
             new Step("failover-killed", 3, 1, 4, new LeaderFault(Fault.KILLED)),
             new Step("failover-frozen", 3, 1, 4, new LeaderFault(Fault.FROZEN)),
             // New servers and clients for each step.
@@ -94,8 +98,6 @@ final class Steps {
             new Step("create-50x20", load(CREATE, 50, 20, STANDALONE, LEADER)),
             new Step("sessions-20", new Sessions(20)),
             new Step("ensemble-set-30x20-spread", load(SET, 30, 20, ENSEMBLE, SPREAD)),
-            new Step("ensemble-set-1-follower", load(SET, 1, 1, ENSEMBLE, FOLLOWER)),
-            new Step("first-seconds", new FirstSeconds(load(SET, 30, 10, ENSEMBLE, SPREAD))),
             new Step("recipe-threads", Recipe.THREADS),
             new Step("recipe-threads-gated", Recipe.THREADS_GATED),
             new Step("recipe-keys", new KeyLocks(Library.QUORATE)),

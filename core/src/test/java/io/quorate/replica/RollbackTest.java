@@ -2,6 +2,7 @@ package io.quorate.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.Progress;
 import java.util.ArrayList;
@@ -301,6 +302,44 @@ final class RollbackTest {
         disk(2).roster = Roster.EMPTY;
 
         ensemble.startUntilServing(1, 2);
+    }
+
+    // ---- how often marks are saved and sent
+
+    private void writeSteadily(int millis, Runnable afterEach) {
+        TestClient client = ensemble.open(3);
+        for (int passed = 0; passed < millis; passed += 10) {
+            client.create("/after-" + ensemble.tree(3).zxid());
+            ensemble.pass(10);
+            afterEach.run();
+        }
+    }
+
+    /// On server 3. Each stands for 10 ms.
+    private long txnsAfterSavedMarkOf(long server) {
+        return ensemble.tree(3).zxid().value()
+                - disk(3).progress.markOf(new ServerId(server)).zxid().value();
+    }
+
+    @Test
+    void steadyWritesAreSavedLessOftenThanTheFirstOnesAfterAPause() {
+        writeSteadily(3000, () -> {});
+        List<Effect> effects = new ArrayList<>();
+        ensemble.onEffect = (_, effect) -> effects.add(effect);
+
+        writeSteadily(1000, () -> assertThat(txnsAfterSavedMarkOf(3)).isLessThanOrEqualTo(21));
+        assertThat(effects).filteredOn(Effect.Progressed.class::isInstance).hasSizeBetween(3 * 5, 3 * 16);
+
+        ensemble.pass(1000);
+        assertThat(txnsAfterSavedMarkOf(3)).isZero();
+        writeSteadily(200, () -> assertThat(txnsAfterSavedMarkOf(3)).isLessThanOrEqualTo(3));
+    }
+
+    @Test
+    void anotherServersMarkIsSavedAsSoonAsItIsAnnounced() {
+        write(3, "/first");
+
+        writeSteadily(4000, () -> assertThat(txnsAfterSavedMarkOf(2)).isLessThanOrEqualTo(21));
     }
 
     @Test

@@ -20,8 +20,12 @@ import org.jspecify.annotations.Nullable;
 /// Saves and announces the {@link Marks}, and keeps the committed txns that an unnoticed rollback of other servers
 /// has removed from the ensemble's history. See `docs/decisions/healing.md`.
 public final class Rollbacks {
-    /// After a kill, the txns of this last span count as uncommitted.
-    private static final long SAVE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    /// After a kill, the txns since the last save count as uncommitted. The pause between saves grows from this to
+    /// {@link #ANNOUNCE_NANOS} while writes go on, as a save costs about as much CPU time as a write.
+    private static final long MIN_SAVE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    /// The unsaved txns are at most one of this many parts of a run of writes.
+    private static final int PARTS_OF_RUN = 10;
 
     /// A copy that lacks only the txns of this last span may go unnoticed.
     private static final long ANNOUNCE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -41,6 +45,7 @@ public final class Rollbacks {
     private boolean isBroadcasting;
     private boolean isUnsaved;
     private boolean isUnannounced;
+    private long busySinceNanos;
     private final Timer savePause = new Timer(Timeout.MARKS_SAVE);
     private final Timer announcePause = new Timer(Timeout.MARKS_ANNOUNCE);
     private boolean hasRefusedTruncation;
@@ -85,6 +90,8 @@ public final class Rollbacks {
             listeners.add(member);
         }
         if (marks.onReport(member, theirs == null ? Progress.NONE : theirs)) {
+            // It may be the only proof of a rollback. Members send few marks, so each is saved at once.
+            savePause.dueBy(clock.nowNanos());
             isUnsaved = true;
             isUnannounced = true;
             unanswered = member;
@@ -107,9 +114,7 @@ public final class Rollbacks {
             isUnannounced = true;
         }
         if (isUnsaved && (!savePause.isRunning(now) || !isBroadcasting)) {
-            isUnsaved = false;
-            savePause.start(now, SAVE_NANOS);
-            outbox.emit(new Effect.Progressed(marks.toSave()));
+            save(now);
         }
         if (isBroadcasting && isUnannounced && !announcePause.isRunning(now)) {
             isUnannounced = false;
@@ -120,6 +125,15 @@ public final class Rollbacks {
             announce.accept(unanswered);
         }
         unanswered = null;
+    }
+
+    private void save(long now) {
+        if (!isBroadcasting || !savePause.isRunning(now - ANNOUNCE_NANOS)) {
+            busySinceNanos = now;
+        }
+        isUnsaved = false;
+        savePause.start(now, Math.clamp((now - busySinceNanos) / PARTS_OF_RUN, MIN_SAVE_NANOS, ANNOUNCE_NANOS));
+        outbox.emit(new Effect.Progressed(marks.toSave()));
     }
 
     /// When {@link #afterStep} is due.

@@ -91,7 +91,7 @@ public enum Timeout {
     UNCONFIRMED_SESSION,
     /// 1 s. The client that takes most memory may be searched again.
     HEAVIEST_CLIENT,
-    /// 20 ms. Changed marks may be saved again.
+    /// 20 to 200 ms. The own mark may be saved again.
     MARKS_SAVE,
     /// 200 ms, and at most a heartbeat. Changed marks may be announced again.
     MARKS_ANNOUNCE,

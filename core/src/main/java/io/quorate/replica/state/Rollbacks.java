@@ -24,7 +24,7 @@ public final class Rollbacks {
     /// {@link #ANNOUNCE_NANOS} while writes go on, as a save costs about as much CPU time as a write.
     private static final long MIN_SAVE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    /// The unsaved txns are at most one of this many parts of a run of writes.
+    /// Within these limits, the pause is a tenth of the time since the writes began.
     private static final int PARTS_OF_RUN = 10;
 
     /// A copy that lacks only the txns of this last span may go unnoticed.

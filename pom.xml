@@ -57,8 +57,10 @@
     <api.sources>none</api.sources>
     <!-- Tags of tests that only a longer profile runs. -->
     <tests.excluded>long</tests.excluded>
-    <!-- The JVMs of tests live for a minute, so the optimizing compiler costs more than it saves. -->
-    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.jvm>
+    <!-- The JVMs of tests live for a minute, so the optimizing compiler costs more than it saves. They load each class
+         to run it only a few times; servers that run as processes verify the same bytecode. -->
+    <tests.brief>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=160m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.brief>
+    <tests.jvm>${tests.brief}</tests.jvm>
 
     <jspecify.version>1.0.1</jspecify.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -76,6 +78,7 @@
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
     <lincheck.version>3.7</lincheck.version>
+    <byte-buddy.version>1.18.14</byte-buddy.version>
     <zookeeper.version>3.10.0</zookeeper.version>
     <!-- Run-time dependencies that ZooKeeper's pom does not declare. -->
     <metrics-core.version>4.1.12.1</metrics-core.version>
@@ -472,6 +475,15 @@
           <name>!quick</name>
         </property>
       </activation>
+      <!-- Each check costs time, so those for libraries and annotations that the project does not use are off. -->
+      <properties>
+        <errorprone.android>-Xep:BundleDeserializationCast:OFF -Xep:IsLoggableTagLength:OFF -Xep:MislabeledAndroidString:OFF -Xep:ParcelableCreator:OFF -Xep:RectIntersectReturnValueIgnored:OFF -Xep:FragmentInjection:OFF -Xep:FragmentNotInstantiable:OFF -Xep:OutlineNone:OFF -Xep:RobolectricShadowDirectlyOn:OFF -Xep:RxReturnValueIgnored:OFF -Xep:SwigMemoryLeak:OFF -Xep:WakelockReleasedDangerously:OFF</errorprone.android>
+        <errorprone.injection>-Xep:AndroidInjectionBeforeSuper:OFF -Xep:GuiceAssistedInjectScoping:OFF -Xep:GuiceAssistedParameters:OFF -Xep:GuiceInjectOnFinalField:OFF -Xep:InjectOnMemberAndConstructor:OFF -Xep:JavaxInjectOnAbstractMethod:OFF -Xep:MisplacedScopeAnnotations:OFF -Xep:MoreThanOneInjectableConstructor:OFF -Xep:InjectMoreThanOneScopeAnnotationOnClass:OFF -Xep:OverlappingQualifierAndScopeAnnotation:OFF -Xep:OverridesJavaxInjectableMethod:OFF -Xep:ProvidesMethodOutsideOfModule:OFF -Xep:DaggerProvidesNull:OFF -Xep:AssistedInjectAndInjectOnSameConstructor:OFF -Xep:CloseableProvides:OFF -Xep:EmptySetMultibindingContributions:OFF -Xep:GuiceNestedCombine:OFF -Xep:InjectOnConstructorOfAbstractClass:OFF -Xep:InjectedConstructorAnnotations:OFF -Xep:InjectInvalidTargetingOnScopingAnnotation:OFF -Xep:JavaxInjectOnFinalField:OFF -Xep:OverridesGuiceInjectableMethod:OFF -Xep:QualifierOrScopeOnInjectMethod:OFF -Xep:InjectScopeAnnotationOnInterfaceOrAbstractClass:OFF -Xep:UnnecessaryAssignment:OFF -Xep:UnnecessaryQualifier:OFF -Xep:UseBinds:OFF</errorprone.injection>
+        <errorprone.protobuf>-Xep:LiteByteStringUtf8:OFF -Xep:MixedDescriptors:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:ProtoBuilderReturnValueIgnored:OFF -Xep:ProtoStringFieldReferenceEquality:OFF -Xep:ProtoTruthMixedDescriptors:OFF -Xep:ProtocolBufferOrdinal:OFF -Xep:SetUnrecognized:OFF -Xep:WrongOneof:OFF -Xep:AvoidValueSetter:OFF -Xep:LiteEnumValueOf:OFF -Xep:LiteProtoToString:OFF -Xep:ProtoDurationGetSecondsGetNano:OFF -Xep:ProtoTimestampGetSecondsGetNano:OFF -Xep:UnnecessaryCopy:OFF</errorprone.protobuf>
+        <errorprone.guava>-Xep:AsyncCallableReturnsNull:OFF -Xep:AsyncFunctionReturnsNull:OFF -Xep:AutoValueBuilderDefaultsInConstructor:OFF -Xep:AutoValueConstructorOrderChecker:OFF -Xep:CheckNotNullMultipleTimes:OFF -Xep:FloggerFormatString:OFF -Xep:FloggerLogString:OFF -Xep:FloggerLogVarargs:OFF -Xep:FloggerSplitLogStatement:OFF -Xep:FuturesGetCheckedIllegalExceptionType:OFF -Xep:FuzzyEqualsShouldNotBeUsedInEqualsMethod:OFF -Xep:JodaToSelf:OFF -Xep:LenientFormatStringValidation:OFF -Xep:PreconditionsInvalidPlaceholder:OFF -Xep:RedundantSetterCall:OFF -Xep:ThrowIfUncheckedKnownChecked:OFF -Xep:AutoValueBoxedValues:OFF -Xep:AutoValueFinalMethods:OFF -Xep:AutoValueImmutableFields:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:CacheLoaderNull:OFF -Xep:DoNotMockAutoValue:OFF -Xep:ExpensiveLenientFormatString:OFF -Xep:FloggerArgumentToString:OFF -Xep:FloggerPerWithoutRateLimit:OFF -Xep:FloggerStringConcatenation:OFF -Xep:FormatStringShouldUsePlaceholders:OFF -Xep:FutureTransformAsync:OFF -Xep:IgnoredPureGetter:OFF -Xep:JodaConstructors:OFF -Xep:JodaDateTimeConstants:OFF -Xep:JodaDurationWithMillis:OFF -Xep:JodaInstantWithMillis:OFF -Xep:JodaNewPeriod:OFF -Xep:JodaPlusMinusLong:OFF -Xep:JodaTimeConverterManager:OFF -Xep:JodaWithDurationAddedLong:OFF -Xep:MultimapKeys:OFF -Xep:PreconditionsCheckNotNullRepeated:OFF -Xep:ThrowIfUncheckedKnownUnchecked:OFF</errorprone.guava>
+        <errorprone.testing>-Xep:DoNotMock:OFF -Xep:JUnit3TestNotRun:OFF -Xep:JUnit4ClassAnnotationNonStatic:OFF -Xep:JUnit4SetUpNotRun:OFF -Xep:JUnit4TearDownNotRun:OFF -Xep:JUnit4TestNotRun:OFF -Xep:JUnit4TestsNotRunWithinEnclosed:OFF -Xep:JUnitAssertSameCheck:OFF -Xep:JUnitParameterMethodNotFound:OFF -Xep:MockitoUsage:OFF -Xep:ParametersButNotParameterized:OFF -Xep:ShouldHaveEvenArgs:OFF -Xep:TestParametersNotInitialized:OFF -Xep:TheoryButNoTheories:OFF -Xep:ChainedAssertionLosesContext:OFF -Xep:DirectInvocationOnMock:OFF -Xep:ExtendingJUnitAssert:OFF -Xep:FloatingPointAssertionWithinEpsilon:OFF -Xep:JUnit3FloatingPointComparisonWithoutDelta:OFF -Xep:JUnit4ClassUsedInJUnit3:OFF -Xep:JUnit4EmptyMethods:OFF -Xep:JUnitAmbiguousTestClass:OFF -Xep:JUnitMethodInvoked:OFF -Xep:MockIllegalThrows:OFF -Xep:MockNotUsedInProduction:OFF -Xep:RuleNotRun:OFF -Xep:StaticMockMember:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthConstantAsserts:OFF -Xep:TruthGetOrDefault:OFF -Xep:TruthIncompatibleType:OFF</errorprone.testing>
+        <errorprone.annotations>-Xep:CompatibleWithAnnotationMisuse:OFF -Xep:CompileTimeConstant:OFF -Xep:ForOverride:OFF -Xep:GuardedBy:OFF -Xep:IncompatibleArgumentType:OFF -Xep:IncompatibleModifiers:OFF -Xep:MissingSuperCall:OFF -Xep:MissingTestCall:OFF -Xep:NonFinalCompileTimeConstant:OFF -Xep:RequiredModifiers:OFF -Xep:RestrictedApi:OFF -Xep:TreeToString:OFF -Xep:InlineMeValidator:OFF -Xep:ASTHelpersSuggestions:OFF -Xep:BugPatternNaming:OFF -Xep:InjectOnBugCheckers:OFF -Xep:InlineMeInliner:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF -Xep:MissingRefasterAnnotation:OFF -Xep:PreferInstanceofOverGetKind:OFF -Xep:StaticGuardedByInstance:OFF -Xep:InlineMeSuggester:OFF -Xep:TypeEquals:OFF -Xep:UnnecessaryMethodInvocationMatcher:OFF</errorprone.annotations>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -479,7 +491,7 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs combine.children="append">
-                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:AddNullMarkedToPackageInfo:ERROR -Xep:MissingSummary:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:ImmutableEnumChecker:ERROR -Xep:StatementSwitchToExpressionSwitch:OFF</arg>
+                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:AddNullMarkedToPackageInfo:ERROR -Xep:MissingSummary:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:ImmutableEnumChecker:ERROR -Xep:StatementSwitchToExpressionSwitch:OFF ${errorprone.android} ${errorprone.injection} ${errorprone.protobuf} ${errorprone.guava} ${errorprone.testing} ${errorprone.annotations}</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>
@@ -523,7 +535,7 @@
       </activation>
       <properties>
         <spotless.check.skip>true</spotless.check.skip>
-        <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dtests.quick=true</tests.jvm>
+        <tests.jvm>${tests.brief} -Dtests.quick=true</tests.jvm>
       </properties>
     </profile>
     <!-- Says what to do if there is no JDK to build with. The toolchains plugin would ask for a toolchains.xml. -->
@@ -727,7 +739,7 @@
       <id>long</id>
       <properties>
         <tests.excluded>none</tests.excluded>
-        <tests.jvm>-Dtests.long=true</tests.jvm>
+        <tests.jvm>${tests.brief} -Dtests.long=true</tests.jvm>
       </properties>
       <!-- Only to check that it compiles. -->
       <modules>

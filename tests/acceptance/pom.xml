@@ -314,38 +314,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>long</id>
-      <build>
-        <plugins>
-          <!-- Tests with the tag `alone` compare times, so they run after the others and not beside them. -->
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-test</id>
-                <configuration>
-                  <excludedGroups>alone</excludedGroups>
-                </configuration>
-              </execution>
-              <execution>
-                <id>alone</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <groups>alone</groups>
-                  <forkCount>1</forkCount>
-                  <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

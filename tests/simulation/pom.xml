@@ -41,6 +41,13 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Mutations redefine loaded classes. -->
+    <dependency>
+      <groupId>net.bytebuddy</groupId>
+      <artifactId>byte-buddy-agent</artifactId>
+      <version>${byte-buddy.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-apache</artifactId>
@@ -72,6 +79,13 @@
   </build>
 
   <profiles>
+    <!-- Storms run for many minutes, so they need the optimizing compiler. Nearly all of their objects are short-lived. -->
+    <profile>
+      <id>long</id>
+      <properties>
+        <tests.jvm>-XX:+UseParallelGC -Xms2g -Xmn1g -XX:+UseCompactObjectHeaders -Dtests.long=true</tests.jvm>
+      </properties>
+    </profile>
     <!-- Only for `tests/simulation/fuzz`. The tests do not need Jazzer, which is large and native. -->
     <profile>
       <id>fuzz</id>

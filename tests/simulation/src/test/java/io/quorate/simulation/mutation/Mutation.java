@@ -40,8 +40,9 @@ record Mutation(String name, String title, Set<String> needs, Map<String, List<C
     private static final String PLACE = "@@";
     private static final Pattern NEEDS = Pattern.compile("(?m)Needs (\\w+)\\.$");
 
-    /// All mutations in `directory`, sorted by name.
-    static List<Mutation> in(Path directory) throws IOException {
+    /// Sorted by name.
+    static List<Mutation> all() throws IOException {
+        Path directory = MutationSearch.root().resolve("tests/simulation/src/test/resources/mutations");
         List<Mutation> mutations = new ArrayList<>();
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.sorted().toList()) {

@@ -1,14 +1,15 @@
 package io.quorate.simulation.mutation;
 
+import io.quorate.simulation.report.Run;
+import io.quorate.simulation.report.Runs;
+import io.quorate.simulation.report.SeedSearch;
 import java.io.Closeable;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /// Searches for a seed that detects a mutation. Not thread-safe.
 final class MutationSearch implements Closeable {
@@ -27,67 +28,31 @@ final class MutationSearch implements Closeable {
         return directory;
     }
 
-    /// The result of the search for one mutation.
+    /// Tries `likelySeed`, and then the seeds from 1 to `lastSeed`, until the mutant fails.
     ///
-    /// @param verdict the violated invariant or the name of the exception; empty if no seed detected the
-    ///     mutation
-    /// @param seed the seed that detected it, or the last seed tried
-    /// @param millis the CPU time of the search
-    record Result(Mutation mutation, String verdict, String message, long seed, long millis) {
-        boolean survived() {
-            return verdict.isEmpty();
+    /// @return the failed run; null if all have passed
+    /// @throws AssertionError if that seed also fails without the mutation
+    @Nullable
+    Run find(Mutation mutation, long likelySeed, long lastSeed) throws IOException, InterruptedException {
+        Runs<Run> runs = new Runs<>();
+        Map<String, String> sources = new HashMap<>();
+        for (String path : mutation.changes().keySet()) {
+            sources.put(path, source(path));
         }
-
-        /// Formats the result as a Markdown table row.
-        String row() {
-            return "| %s | %s | %s | %.1f |"
-                    .formatted(
-                            mutation.title(),
-                            survived() ? "**not found**" : verdict,
-                            survived() ? "> " + seed : String.valueOf(seed),
-                            millis / 1e3);
+        try (Mutant mutant = Mutant.of(compile(mutation), compiler.compile(sources), mutation.needs())) {
+            runs.add(mutant.runs().apply(likelySeed));
+            runs.run(mutant.runs(), likelySeed == 1 ? 2 : 1, seed -> seed <= lastSeed, SeedSearch.THREADS, () -> {});
         }
-    }
-
-    static final String TABLE_HEAD = "| mutation | found by | seeds | seconds |\n| --- | --- | ---: | ---: |";
-
-    /// Tries the seeds from `first` to `last` until the mutant fails where the original code passes.
-    Result find(Mutation mutation, long first, long last) throws IOException {
-        long begun = cpuNanos();
-        LongFunction<String[]> original = new SeedRun(mutation.needs());
-        LongFunction<String[]> runs = mutant(mutation);
-        for (long seed = first; seed <= last; seed++) {
-            String[] failure = runs.apply(seed);
-            if (failure.length > 0 && original.apply(seed).length == 0) {
-                return new Result(mutation, failure[0], failure[1], seed, millisSince(begun));
+        Run failed = runs.failed();
+        if (failed != null) {
+            Run original = new SeedRun(mutation.needs()).apply(failed.seed());
+            if (!original.passed()) {
+                throw new AssertionError(
+                        "seed %d with %s also fails without the mutation".formatted(failed.seed(), mutation.needs()),
+                        original.failure());
             }
         }
-        return new Result(mutation, "", "", last, millisSince(begun));
-    }
-
-    private static long millisSince(long nanos) {
-        return TimeUnit.NANOSECONDS.toMillis(cpuNanos() - nanos);
-    }
-
-    /// The CPU time of this thread, which does not depend on other load.
-    private static long cpuNanos() {
-        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-    }
-
-    @SuppressWarnings("unchecked")
-    private LongFunction<String[]> mutant(Mutation mutation) throws IOException {
-        Map<String, byte[]> classes = compile(mutation);
-        ClassLoader loader = new MutantLoader(
-                MutationSearch.class.getClassLoader(),
-                mutation.needs().contains("recipes") ? MutantLoader.RECIPES : MutantLoader.PROJECT,
-                classes);
-        try {
-            return (LongFunction<String[]>) loader.loadClass(SeedRun.class.getName())
-                    .getConstructor(Set.class)
-                    .newInstance(mutation.needs());
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot begin the runs of " + mutation.name(), e);
-        }
+        return failed;
     }
 
     /// The original text of a source file.

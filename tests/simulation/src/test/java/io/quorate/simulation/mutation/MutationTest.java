@@ -3,22 +3,17 @@ package io.quorate.simulation.mutation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.simulation.NotQuick;
-import io.quorate.simulation.mutation.MutationSearch.Result;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// Injects each mutation into the product and expects the simulation to detect it. A mutation that no seed
-/// detects indicates a missing check.
+/// Keeps the mutations in step with the sources, for {@link AllMutationsTest}.
 final class MutationTest {
-    private static final int SEEDS = 10_000;
     private static final int FEW_SEEDS = 20;
 
     private final MutationSearch search = new MutationSearch();
@@ -28,15 +23,12 @@ final class MutationTest {
         search.close();
     }
 
-    private static List<Mutation> all() throws IOException {
-        return Mutation.in(MutationSearch.root().resolve(MutationTable.MUTATIONS));
-    }
-
     @Test
-    void everyMutationMatchesTheSource() throws IOException {
-        assertThat(all()).hasSizeGreaterThanOrEqualTo(274);
-        for (Mutation mutation : all()) {
+    void everyMutationMatchesTheSourceAndIsListed() throws IOException {
+        assertThat(Mutation.all()).hasSizeGreaterThanOrEqualTo(294);
+        for (Mutation mutation : Mutation.all()) {
             mutation.mutate(search::source);
+            assertThat(MutationTable.seedOf(mutation)).isPositive();
         }
     }
 
@@ -45,7 +37,7 @@ final class MutationTest {
     @Test
     @NotQuick
     void everyMutationCompiles() throws IOException {
-        List<Mutation> rest = all();
+        List<Mutation> rest = Mutation.all();
         for (Mutation mutation : rest) {
             mutation.mutate(search::source); // the loop below would never end with a mutation that does not match
         }
@@ -86,39 +78,16 @@ final class MutationTest {
         }
     }
 
-    /// One shows that mutants run; the long profile adds others.
-    static Stream<String> selected() {
-        Stream<String> usual = Stream.of("080-read-overtakes-write");
-        Stream<String> further = Stream.of(
-                "002-leader-counts-unflushed",
-                "009-newleader-ack-at-once",
-                "031-flush-without-sync",
-                "055-touches-reported-once",
-                "066-stale-preparation");
-        return Boolean.getBoolean("tests.long") ? Stream.concat(usual, further) : usual;
-    }
-
+    /// The first is redefined in place, and the second has its own class loader.
     @ParameterizedTest
-    @MethodSource("selected")
+    @ValueSource(strings = {"080-read-overtakes-write", "005-half-is-a-majority"})
     @NotQuick
-    void selectedMutationsAreFoundQuickly(String name) throws IOException {
-        Mutation mutation = all().stream()
+    void aMutationIsFoundAndThenUndone(String name) throws IOException, InterruptedException {
+        Mutation mutation = Mutation.all().stream()
                 .filter(one -> one.name().equals(name))
                 .findFirst()
                 .orElseThrow();
 
-        Result find = search.find(mutation, 1, FEW_SEEDS);
-
-        assertThat(find.survived()).as(find.row()).isFalse();
-    }
-
-    @Test
-    @Tag("long")
-    void allAreFound() throws IOException, InterruptedException {
-        int threads = Runtime.getRuntime().availableProcessors();
-        List<Result> finds = MutationTable.search(all(), SEEDS, threads, System.out);
-
-        System.out.println(MutationTable.of(finds));
-        assertThat(finds).as(MutationTable.of(finds)).noneMatch(Result::survived);
+        assertThat(search.find(mutation, MutationTable.seedOf(mutation), FEW_SEEDS)).isNotNull();
     }
 }

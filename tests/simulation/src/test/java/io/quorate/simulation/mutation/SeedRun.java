@@ -9,18 +9,15 @@ import io.quorate.simulation.supervisor.SupervisorRun;
 import java.util.Set;
 import java.util.function.LongFunction;
 
-/// Runs one seed inside a {@link MutantLoader}. Uses only JDK types in its interface, because both class loaders share
-/// them.
+/// Runs one seed of the kind that a mutation needs.
 ///
 /// @param needs see {@link Mutation#needs}
-public record SeedRun(Set<String> needs) implements LongFunction<String[]> {
-    /// @return an empty array if the run passed; otherwise the kind of failure and its description
+public record SeedRun(Set<String> needs) implements LongFunction<Run> {
     @Override
-    public String[] apply(long seed) {
-        Run run = needs.contains("recipes")
+    public Run apply(long seed) {
+        return needs.contains("recipes")
                 ? RecipeRun.of(seed)
                 : needs.contains("supervisor") ? SupervisorRun.of(seed) : storm(seed);
-        return run.passed() ? new String[0] : new String[] {run.failureKind(), String.valueOf(run.failure())};
     }
 
     /// Odd seeds have three servers, even ones five.

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 /// @param report describes a failed run
 public record SeedSearch<R extends Run>(LongFunction<R> ofSeed, Function<R, String> report) {
     /// The check has a test process for each core. With one thread, it also always runs the same seeds.
-    private static final int THREADS =
+    public static final int THREADS =
             Boolean.getBoolean("tests.long") ? Runtime.getRuntime().availableProcessors() : 1;
 
     public Runs<R> pass(long first, long count) throws InterruptedException {
@@ -23,11 +23,15 @@ public record SeedSearch<R extends Run>(LongFunction<R> ofSeed, Function<R, Stri
         return runs;
     }
 
-    /// Runs the seeds from 1 to `min`, and further ones up to `max` until each situation has been counted.
     public Runs<R> cover(long min, long max, List<String> situations) throws InterruptedException {
+        return cover(1, min, max, situations);
+    }
+
+    /// Runs `min` seeds from `first` on, and up to `max` seeds until each situation has been counted.
+    public Runs<R> cover(long first, long min, long max, List<String> situations) throws InterruptedException {
         Runs<R> runs = new Runs<>();
         Predicate<String> isMissing = situation -> runs.count(situation) == 0;
-        run(runs, 1, seed -> seed <= min || (seed <= max && situations.stream().anyMatch(isMissing)));
+        run(runs, first, seed -> seed < first + min || (seed < first + max && situations.stream().anyMatch(isMissing)));
         assertThat(runs.size()).isGreaterThanOrEqualTo(min);
         assertThat(situations).filteredOn(isMissing).isEmpty();
         return runs;

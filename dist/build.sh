@@ -19,10 +19,14 @@ as_root() {
   if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi
 }
 
+is_ci() {
+  case ${CI:-} in "" | false | 0) return 1 ;; esac
+}
+
 # agreed QUESTION: asks the user; in CI the answer is yes.
 agreed() {
   local answer
-  case ${CI:-} in "" | false | 0) ;; *) return 0 ;; esac
+  ! is_ci || return 0
   if [ ! -t 0 ]; then
     say "$1 There is no terminal to answer from; with CI=true the answer is yes."
     return 1

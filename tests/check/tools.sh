@@ -11,6 +11,7 @@ missing_packages() {
   have ps || echo procps
   have ip || [ -x /usr/sbin/ip ] || echo iproute2
   have curl || echo curl
+  have jq || echo jq
   have openssl || echo openssl
   /usr/bin/python3 -c 'import kazoo' 2>/dev/null || echo python3 python3-kazoo
   /usr/bin/python3 -c 'import pytest' 2>/dev/null || echo python3-pytest
@@ -46,18 +47,23 @@ missing_javas() { # missing_javas [long]
   done
 }
 
-# For the chart's tests. Debian has no package of it.
-install_helm() (
+# install_from_conda PACKAGE PROGRAM: for a program of one file, of which Debian has no package.
+install_from_conda() (
   work=$(mktemp -d) || exit 1
   trap 'rm -rf "$work"' EXIT
-  cd "$work" || exit 1
-  if have micromamba; then
-    micromamba create -q -y -p "$work/conda" -c conda-forge kubernetes-helm >/dev/null && cp conda/bin/helm .
-  else
-    file=helm-v3.19.0-linux-$(dpkg --print-architecture).tar.gz
-    curl -fsSL --remote-name-all "https://get.helm.sh/$file"{,.sha256sum} && sha256sum --check --quiet "$file.sha256sum" &&
-      tar -xzf "$file" --strip-components=1
-  fi && as_root install -D -t /usr/local/bin helm
+  micromamba create -q -y -p "$work/conda" -c conda-forge "$1" >/dev/null &&
+    as_root install -D -t /usr/local/bin "$work/conda/bin/$2"
+)
+
+# For the chart's tests.
+install_helm() (
+  ! have micromamba || { install_from_conda kubernetes-helm helm; exit; }
+  work=$(mktemp -d) || exit 1
+  trap 'rm -rf "$work"' EXIT
+  file=helm-v3.19.0-linux-$(dpkg --print-architecture).tar.gz
+  cd "$work" && curl -fsSL --remote-name-all "https://get.helm.sh/$file"{,.sha256sum} &&
+    sha256sum --check --quiet "$file.sha256sum" && tar -xzf "$file" --strip-components=1 &&
+    as_root install -D -t /usr/local/bin helm
 )
 
 need_helm() {
@@ -68,7 +74,7 @@ need_helm() {
 need_tools() {
   local packages release
   packages=$(missing_packages "${1:-}" | xargs)
-  [ -n "$packages" ] || case ${CI:-} in "" | false | 0) return 0 ;; esac
+  [ -n "$packages" ] || is_ci || return 0
   if [ -n "$packages" ]; then
     say "The tests need these Debian packages, which are missing: $packages"
     have apt-get || die "There is no apt-get to install them with. ./check quick runs without them."
@@ -77,6 +83,7 @@ need_tools() {
     apt_install ${packages/prometheus/} || die "apt-get could not install them."
     [[ $packages != *prometheus* ]] || install_prometheus || die "Prometheus could not be installed."
   fi
+  have actionlint || ! have micromamba || install_from_conda actionlint actionlint || say "actionlint could not be installed."
   for release in $(missing_javas "${1:-}"); do
     install_java "$release" jre || say "Java $release could not be installed: the tests on it are skipped."
   done

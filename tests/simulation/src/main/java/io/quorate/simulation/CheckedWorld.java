@@ -8,6 +8,7 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.NewSessions;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.Status;
+import io.quorate.simulation.checker.AnswerChecker;
 import io.quorate.simulation.checker.FaultyPeersChecker;
 import io.quorate.simulation.checker.HandOverChecker;
 import io.quorate.simulation.checker.HeldClientsChecker;
@@ -119,7 +120,7 @@ public final class CheckedWorld {
                 setting.tickMillis());
         HeldClientsChecker heldClients = new HeldClientsChecker(setting, world.counters());
         if (!setting.others().areFaulty()) {
-            listeners.add(states, heldClients);
+            listeners.add(states, heldClients, new AnswerChecker(setting.tickMillis(), world.counters()));
         }
         historyChecker = HistoryChecker.live(reference, setting.linearizableReads(), states::at);
         // With a faulty leader, replies to clients may be wrong, so they are not checked.

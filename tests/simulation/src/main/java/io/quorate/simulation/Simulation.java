@@ -160,6 +160,8 @@ public final class Simulation {
             case PURGE -> faults.purge(first, action.number(1));
             case PIPELINE -> clients.pipeline(first, action.argument(1));
             case ABANDON -> clients.abandon(first, action.argument(1));
+            case RACE_WRITE -> clients.raceWrite(first);
+            case RACE_READ -> clients.raceRead(first);
             case SYNC -> clients.sync(first);
             case OPERATE -> clients.operate(first, action.argument(1));
         }

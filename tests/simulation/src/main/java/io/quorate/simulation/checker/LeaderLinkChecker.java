@@ -4,6 +4,7 @@ import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.simulation.report.Guarantee;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ final class LeaderLinkChecker {
     private static final int ACKS_OF_NEWLEADER = 2;
 
     private final TrackedServer leader;
+    private final SyncOrderChecker syncOrder = new SyncOrderChecker();
     private @Nullable ServerId learner;
     private long epoch = -1;
     private boolean leaderInfoSent;
@@ -67,7 +69,18 @@ final class LeaderLinkChecker {
                 expect(acksOfNewLeader > 0 && leader.isBroadcasting(), message);
                 active = true;
             }
-            case PeerMessage.Proposal(LoggedTxn txn) -> sent = txn.zxid();
+            case PeerMessage.Proposal(LoggedTxn txn) -> {
+                sent = txn.zxid();
+                syncOrder.onTxnSent(txn);
+            }
+            case PeerMessage.Inform(LoggedTxn txn) -> syncOrder.onTxnSent(txn);
+            case PeerMessage.InformAndActivate(LoggedTxn txn, ServerId _) -> syncOrder.onTxnSent(txn);
+            case PeerMessage.Synced _ -> {
+                // An observer master may hold writes back while their session moves.
+                if (leader.state == ServerState.LEADING && !leader.appliesAhead) {
+                    syncOrder.onSynced();
+                }
+            }
             case PeerMessage.Trunc(Zxid zxid) -> kept = zxid;
             case PeerMessage.Snap(Zxid zxid, var _) -> kept = zxid;
             // ZooKeeper and earlier releases do not know these packets.
@@ -80,11 +93,8 @@ final class LeaderLinkChecker {
             case PeerMessage.Diff _,
                     PeerMessage.Commit _,
                     PeerMessage.CommitAndActivate _,
-                    PeerMessage.Inform _,
-                    PeerMessage.InformAndActivate _,
                     PeerMessage.LeaderPing _,
                     PeerMessage.Revalidated _,
-                    PeerMessage.Synced _,
                     PeerMessage.Unrecognized _ -> {
                 // Checked at the learner.
             }
@@ -114,7 +124,11 @@ final class LeaderLinkChecker {
                 expect(active, message);
                 handOverRequests++;
             }
-            case PeerMessage.LearnerPing _, PeerMessage.Revalidate _, PeerMessage.Forward _ -> expect(active, message);
+            case PeerMessage.LearnerPing _, PeerMessage.Revalidate _ -> expect(active, message);
+            case PeerMessage.Forward forward -> {
+                expect(active, message);
+                syncOrder.onForward(forward);
+            }
             case PeerMessage.Unrecognized _ -> expect(false, message);
         }
     }

@@ -1,12 +1,18 @@
 package io.quorate.simulation.client;
 
+import io.quorate.model.Acl;
+import io.quorate.model.OpCode;
+import io.quorate.protocol.client.Request;
 import io.quorate.simulation.world.RandomStreams;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 
 /// All clients of a run, numbered from 1. They connect, reconnect and keep their sessions by themselves. The
 /// caller triggers their operations.
 public final class Clients {
+    private static final String RACE_PATH = "/race";
+
     private final List<SimulatedClient> clients = new ArrayList<>();
 
     public Clients(int count, ClientEnvironment world, RandomStreams randomStreams) {
@@ -56,7 +62,21 @@ public final class Clients {
 
     /// Makes one client send a write that is likely to grow the tree, if it is connected.
     public void grow(int client, long choice) {
-        clients.get(client - 1).grow(choice);
+        clients.get(client - 1).sendAll(GrowthRequests.next(new SplittableRandom(choice)));
+    }
+
+    /// Makes one client create a certain znode, sync, and delete the znode, if it is connected.
+    public void raceWrite(int client) {
+        clients.get(client - 1)
+                .sendAll(
+                        new Request.Create(OpCode.CREATE, RACE_PATH, null, List.copyOf(Acl.OPEN), 0, 0),
+                        new Request.PathOnly(OpCode.SYNC, RACE_PATH),
+                        new Request.Delete(RACE_PATH, -1));
+    }
+
+    /// Makes one client read the znode of {@link #raceWrite}, if it is connected.
+    public void raceRead(int client) {
+        clients.get(client - 1).sendAll(new Request.Watchable(OpCode.EXISTS, RACE_PATH, false));
     }
 
     /// Makes one client leave its server unnoticed, with writes delayed on the way, and resume its session.

@@ -242,11 +242,13 @@ final class SimulatedClient implements RecordedConnection.Listener {
         }
     }
 
-    /// Sends a write that is likely to grow the tree, if the client is connected.
-    void grow(long choice) {
+    /// Sends the requests without waiting, if the client is connected.
+    void sendAll(Request... requests) {
         RecordedConnection current = line;
         if (current != null && current.isOpen() && current.outstanding() <= MAX_OUTSTANDING) {
-            send(current, GrowthRequests.next(new SplittableRandom(choice)));
+            for (Request request : requests) {
+                send(current, request);
+            }
         }
     }
 

@@ -82,6 +82,10 @@ public enum ActionType {
     ABANDON("client choice"),
     /// The client sends a write that is likely to grow the tree.
     GROW("client choice"),
+    /// The client creates a certain znode, syncs, and deletes the znode, without waiting.
+    RACE_WRITE("client"),
+    /// The client reads the znode of `race-write`.
+    RACE_READ("client"),
     /// The client sends a sync and a read.
     SYNC("client");
 

@@ -1,0 +1,42 @@
+package io.quorate.simulation.plan;
+
+import io.quorate.simulation.world.EnsembleSettings;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+
+/// Lets clients read a znode while its change is being committed. A follower commits early only for
+/// about one network delay before its leader, which reads at random times and paths do not hit.
+final class Races {
+    /// With nearer followers, the leader allows no early commits.
+    private static final int MIN_LATENCY_MICROS = 1000;
+
+    /// With more voters, no follower is a quorum with the leader.
+    private static final int MAX_VOTERS = 3;
+
+    private static final int RACES = 8;
+    private static final int READS_PER_CLIENT = 3;
+
+    private Races() {}
+
+    static void addTo(PlanBuilder builder, RandomGenerator random) {
+        EnsembleSettings setting = builder.setting;
+        long latencyMicros = setting.latencyMicros();
+        if (setting.servers() > MAX_VOTERS || latencyMicros < MIN_LATENCY_MICROS) {
+            return;
+        }
+        for (int race = 0; race < RACES; race++) {
+            long atMillis = random.nextLong(builder.millis());
+            int writer = 1 + random.nextInt(builder.clients);
+            builder.add(atMillis, ActionType.RACE_WRITE, writer);
+            for (int reader = 1; reader <= builder.clients; reader++) {
+                for (int i = 0; reader != writer && i < READS_PER_CLIENT; i++) {
+                    // The follower commits after three delays and a flush. The read takes one delay.
+                    long micros = 2 * latencyMicros
+                            + setting.flushMicros() / 2
+                            + random.nextLong(2 * latencyMicros + setting.flushMicros());
+                    builder.add(atMillis + TimeUnit.MICROSECONDS.toMillis(micros), ActionType.RACE_READ, reader);
+                }
+            }
+        }
+    }
+}

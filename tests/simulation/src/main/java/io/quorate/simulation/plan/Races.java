@@ -13,7 +13,12 @@ final class Races {
     /// With more voters, no follower is a quorum with the leader.
     private static final int MAX_VOTERS = 3;
 
-    private static final int RACES = 8;
+    /// Few storms have races, and few races have the writer at a follower and a reader at the leader.
+    private static final int RACES = 48;
+
+    /// Without a second client, or with linearizable reads, a race tests only the writer's replies.
+    private static final int RACES_WITHOUT_STALE_READS = 8;
+
     private static final int READS_PER_CLIENT = 3;
 
     private Races() {}
@@ -24,7 +29,8 @@ final class Races {
         if (setting.servers() > MAX_VOTERS || latencyMicros < MIN_LATENCY_MICROS) {
             return;
         }
-        for (int race = 0; race < RACES; race++) {
+        int races = builder.clients == 1 || setting.linearizableReads() ? RACES_WITHOUT_STALE_READS : RACES;
+        for (int race = 0; race < races; race++) {
             long atMillis = random.nextLong(builder.millis());
             int writer = 1 + random.nextInt(builder.clients);
             builder.add(atMillis, ActionType.RACE_WRITE, writer);

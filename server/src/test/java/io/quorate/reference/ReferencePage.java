@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// A page in `docs` whose names and facts come from the code, and whose meanings are written by hand.
+/// A page in `docs` whose names and facts come from the code. Other text is written by hand.
 ///
 /// With `-Dreference.write=true`, {@link #verify} rewrites the page. A new name gets a row with empty cells, and
 /// the test fails until they are filled in.
@@ -34,13 +34,19 @@ public final class ReferencePage {
         lines = new ArrayList<>(Files.readAllLines(file));
     }
 
-    /// Returns the cells of all rows in the tables whose first column has this title.
-    public List<List<String>> rows(String title) {
-        return rowNumbers(title).stream().map(row -> cells(lines.get(row))).toList();
+    /// Replaces the rows of the first table under a heading.
+    public void replaceRows(String heading, List<List<String>> rows) {
+        assertThat(lines).contains("## " + heading);
+        int first = lines.indexOf("## " + heading);
+        while (!lines.get(first - 1).startsWith("| ---")) {
+            first++;
+        }
+        lines.subList(first, first + lines.subList(first, lines.size()).indexOf("")).clear();
+        lines.addAll(first, rows.stream().map(ReferencePage::row).toList());
     }
 
     /// Returns the texts in backticks.
-    public static List<String> names(String cell) {
+    private static List<String> names(String cell) {
         return NAME.matcher(cell).results().map(name -> name.group(1)).toList();
     }
 

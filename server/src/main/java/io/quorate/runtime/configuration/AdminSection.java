@@ -12,24 +12,18 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads the keys of the admin server and of the metrics ports.
 record AdminSection(ConfigValues values) {
-    /// By default, the admin server is not reachable from other machines.
-    private static final String DEFAULT_HOST = "127.0.0.1";
-
     private static final String DEFAULT_PROVIDER = "org.apache.zookeeper.metrics.impl.DefaultMetricsProvider";
     private static final String NULL_PROVIDER = "org.apache.zookeeper.metrics.impl.NullMetricsProvider";
     private static final String PROMETHEUS_PROVIDER =
             "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";
 
-    private static final int DEFAULT_PORT = 8080;
-    private static final int DEFAULT_METRICS_PORT = 7000;
-
     Admin read() throws InvalidConfigException {
         return new Admin(
                 enabled(),
-                values.property("admin.serverAddress", DEFAULT_HOST),
-                port("admin.serverPort", DEFAULT_PORT),
+                values.text("admin.serverAddress"),
+                port("admin.serverPort"),
                 commandsPath(),
-                values.propertyFlag("console.changes", false),
+                values.flag("console.changes"),
                 snapshots(),
                 TlsSection.ofAdmin(values),
                 token(),
@@ -39,40 +33,35 @@ record AdminSection(ConfigValues values) {
     /// ZooKeeper recognizes only `false`. Here `no`, `off` and `0` also disable the server, as the operator intends.
     private boolean enabled() {
         String key = "admin.enableServer";
-        String value = values.property(key, "true").toLowerCase(Locale.ROOT);
+        String value = values.text(key).toLowerCase(Locale.ROOT);
         boolean off = List.of("false", "no", "off", "0").contains(value);
         if (!off && !value.equals("true")) {
-            values.warn(ConfigValues.invalidValue(key, value, "true or false") + ". Using true, as ZooKeeper does.");
+            values.warn(ConfigValues.invalidValue(key, value) + ". Using true, as ZooKeeper does.");
         }
         return !off;
     }
 
-    private SnapshotCommands snapshots() {
-        SnapshotCommands defaults = SnapshotCommands.USUAL;
-        int intervalMillis = values.propertyAtLeast(
-                0,
-                "admin.rateLimiterIntervalInMS",
-                (int) defaults.interval().toMillis(),
-                "milliseconds between two calls, or 0 for no limit");
+    private SnapshotCommands snapshots() throws InvalidConfigException {
+        int intervalMillis = values.number("admin.rateLimiterIntervalInMS");
         return new SnapshotCommands(
-                values.propertyFlag("admin.snapshot.enabled", defaults.mayTake()),
-                values.propertyFlag("admin.restore.enabled", defaults.mayRestore()),
+                values.flag("admin.snapshot.enabled"),
+                values.flag("admin.restore.enabled"),
                 Duration.ofMillis(intervalMillis));
     }
 
-    private @Nullable Path token() {
-        String path = values.property("admin.tokenPath");
+    private @Nullable Path token() throws InvalidConfigException {
+        String path = values.value("admin.tokenPath");
         if (path != null) {
             return Path.of(path);
         }
-        String data = values.text("dataDir");
-        return data != null && values.propertyFlag("hardened", false) ? Path.of(data, "admin.token") : null;
+        String data = values.value("dataDir");
+        return data != null && values.flag("hardened") ? Path.of(data, "admin.token") : null;
     }
 
     private String commandsPath() throws InvalidConfigException {
-        String path = values.property("admin.commandURL", "/commands").replaceAll("/+$", "");
+        String path = values.text("admin.commandURL").replaceAll("/+$", "");
         if (!path.startsWith("/")) {
-            throw InvalidConfigException.badValue("admin.commandURL", path, "a path such as /commands");
+            throw InvalidConfigException.badValue("admin.commandURL", path);
         }
         return path;
     }
@@ -81,9 +70,9 @@ record AdminSection(ConfigValues values) {
     /// which this server always does.
     private List<MetricsPort> metrics() throws InvalidConfigException {
         String key = "metricsProvider.className";
-        String provider = values.property(key, DEFAULT_PROVIDER);
+        String provider = values.text(key);
         if (!provider.endsWith("PrometheusMetricsProvider")) {
-            if (!provider.equals(DEFAULT_PROVIDER) && !provider.equals(NULL_PROVIDER)) {
+            if (!List.of("", DEFAULT_PROVIDER, NULL_PROVIDER).contains(provider)) {
                 checkClass(key, provider);
                 values.warn(
                         key + "=" + provider + " is a class for Apache ZooKeeper and has no effect: mntr and /metrics"
@@ -96,17 +85,18 @@ record AdminSection(ConfigValues values) {
 
     /// Returns the HTTP port, the HTTPS port, or both. If both keys name the same port, it accepts both protocols.
     private List<MetricsPort> metricsPorts() throws InvalidConfigException {
-        String host = values.property("metricsProvider.httpHost", "0.0.0.0");
-        boolean withJvm = values.propertyFlag("metricsProvider.exportJvmInfo", true);
+        String host = values.text("metricsProvider.httpHost");
+        boolean withJvm = values.flag("metricsProvider.exportJvmInfo");
         String plainKey = "metricsProvider.httpPort";
         String secureKey = "metricsProvider.httpsPort";
         if (isUnset(secureKey)) {
-            int port = isUnset(plainKey) ? DEFAULT_METRICS_PORT : port(plainKey, DEFAULT_METRICS_PORT);
+            String defaultPort = KnownKeys.declared(plainKey).defaultValue();
+            int port = isUnset(plainKey) ? Integer.parseInt(defaultPort) : port(plainKey);
             return List.of(new MetricsPort(host, port, withJvm, null));
         }
-        int secure = port(secureKey, DEFAULT_METRICS_PORT);
+        int secure = port(secureKey);
         boolean hasPlain = !isUnset(plainKey);
-        int plain = hasPlain ? port(plainKey, DEFAULT_METRICS_PORT) : secure;
+        int plain = hasPlain ? port(plainKey) : secure;
         boolean unified = hasPlain && plain == secure;
         MetricsPort encrypted = new MetricsPort(host, secure, withJvm, TlsSection.ofMetrics(values, secure, unified));
         return plain == secure ? List.of(encrypted) : List.of(new MetricsPort(host, plain, withJvm, null), encrypted);
@@ -114,7 +104,7 @@ record AdminSection(ConfigValues values) {
 
     /// ZooKeeper uses -1 for "no port".
     private boolean isUnset(String key) {
-        return values.property(key, "-1").equals("-1");
+        return values.value(key) == null || values.text(key).equals("-1");
     }
 
     /// As in ZooKeeper, the server does not start if the metrics provider class is missing.
@@ -127,11 +117,10 @@ record AdminSection(ConfigValues values) {
         }
     }
 
-    private int port(String key, int defaultPort) throws InvalidConfigException {
-        String expected = "a port from 1 to 65535, or 0 for any free port";
-        int port = values.propertyNumber(key, defaultPort, 0, expected);
+    private int port(String key) throws InvalidConfigException {
+        int port = values.number(key);
         if (port > HostPort.MAX_PORT && enabled()) {
-            throw InvalidConfigException.badValue(key, String.valueOf(port), expected);
+            throw InvalidConfigException.badValue(key, String.valueOf(port));
         }
         return port;
     }

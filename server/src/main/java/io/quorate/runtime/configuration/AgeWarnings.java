@@ -12,9 +12,7 @@ public record AgeWarnings(Duration certificate, Duration backup) {
 
     static AgeWarnings read(ConfigValues values) throws InvalidConfigException {
         return new AgeWarnings(
-                Duration.ofDays(values.strictProperty(
-                        "certificateWarningDays", (int) DEFAULT.certificate.toDays(), "days, or 0 for no warning")),
-                Duration.ofHours(values.strictProperty(
-                        "backupWarningHours", (int) DEFAULT.backup.toHours(), "hours, or 0 for no warning")));
+                Duration.ofDays(values.number("certificateWarningDays")),
+                Duration.ofHours(values.number("backupWarningHours")));
     }
 }

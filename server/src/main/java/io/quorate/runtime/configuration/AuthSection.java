@@ -43,27 +43,22 @@ final class AuthSection {
 
     /// @param secureClients whether any `server.N` line has a TLS client port
     AuthSettings read(boolean secureClients) throws InvalidConfigException {
-        boolean skipAcl = values.propertyIs("yes", "skipACL", "no");
+        boolean skipAcl = values.flag("skipACL");
         if (skipAcl) {
             values.warn("skipACL=yes: every client may read and change every znode.");
         }
-        digest = values.propertyFlag(DIGEST_ENABLED, true);
+        digest = values.flag(DIGEST_ENABLED);
         for (Map.Entry<String, String> provider :
                 values.withPrefix(PROVIDER_PREFIX).entrySet()) {
             addProvider(provider.getKey(), provider.getValue());
         }
-        certificates |= secureClients
-                || values.text("secureClientPort") != null
-                || values.propertyFlag("client.portUnification", false);
-        sasl |= SaslSection.ofClients(values) != null || values.propertyFlag(SASL_REQUIRED, false);
+        certificates |=
+                secureClients || values.value("secureClientPort") != null || values.flag("client.portUnification");
+        sasl |= SaslSection.ofClients(values) != null || values.flag(SASL_REQUIRED);
         addBuiltIn();
         Schemes known = new Schemes(schemes);
         return new AuthSettings(
-                skipAcl,
-                known,
-                required(known),
-                values.propertyFlag("enableEagerACLCheck", false),
-                values.propertyFlag(HARDENED, false));
+                skipAcl, known, required(known), values.flag("enableEagerACLCheck"), values.flag(HARDENED));
     }
 
     /// The class names of ZooKeeper's providers select the built-in schemes of this server.
@@ -88,22 +83,21 @@ final class AuthSection {
     }
 
     private void addBuiltIn() throws InvalidConfigException {
-        String superDigest = values.property(SUPER_DIGEST, "");
-        String algorithm = values.property(ALGORITHM, "SHA1");
+        String superDigest = values.text(SUPER_DIGEST);
+        String algorithm = values.text(ALGORITHM);
         if (digest) {
             try {
                 schemes.add(new DigestScheme(algorithm, superDigest));
             } catch (IllegalArgumentException e) {
                 // In ZooKeeper, every digest authentication fails in this case.
-                values.warn(
-                        ConfigValues.invalidValue(ALGORITHM, algorithm, "a digest such as SHA1, SHA-256 or SHA3-256")
-                                + ". The server starts without the digest scheme.");
+                values.warn(ConfigValues.invalidValue(ALGORITHM, algorithm)
+                        + ". The server starts without the digest scheme.");
             }
         } else if (!superDigest.isEmpty()) {
             values.warn(SUPER_DIGEST + " has no effect with " + DIGEST_ENABLED + "=false.");
         }
         if (certificates || TlsSection.reconfigCanOpenTlsPort(values)) {
-            schemes.add(new CertificateScheme(values.property("X509AuthenticationProvider.superUser", "")));
+            schemes.add(new CertificateScheme(values.text("X509AuthenticationProvider.superUser")));
         }
         if (sasl) {
             schemes.add(SaslSection.scheme(values));
@@ -119,12 +113,12 @@ final class AuthSection {
     }
 
     private Set<String> required(Schemes known) throws InvalidConfigException {
-        if (values.propertyFlag(SASL_REQUIRED, false)) {
+        if (values.flag(SASL_REQUIRED)) {
             return Set.of(SaslScheme.NAME);
         }
         Set<String> words = commaSeparated(SCHEMES);
-        boolean hardened = values.propertyFlag(HARDENED, false);
-        if (!values.propertyFlag(ENFORCED, hardened)) {
+        boolean hardened = values.flag(HARDENED);
+        if (!values.flag(ENFORCED, hardened)) {
             if (!words.isEmpty()) {
                 values.warn(SCHEMES + " has no effect without " + ENFORCED + "=true.");
             }
@@ -140,8 +134,7 @@ final class AuthSection {
         for (String word : words) {
             @Nullable Scheme scheme = known.named(word);
             if (scheme == null) {
-                throw InvalidConfigException.badValue(
-                        SCHEMES, word, "schemes that this server knows, such as digest or, with TLS for clients, x509");
+                throw InvalidConfigException.badValue(SCHEMES, word);
             }
             if (scheme instanceof IpScheme) {
                 values.warn(SCHEMES + " includes ip, which every client satisfies: no client is rejected.");
@@ -168,6 +161,6 @@ final class AuthSection {
     }
 
     private Set<String> commaSeparated(String key) {
-        return new LinkedHashSet<>(ConfigValues.commaSeparated(values.property(key, "")));
+        return new LinkedHashSet<>(ConfigValues.commaSeparated(values.text(key)));
     }
 }

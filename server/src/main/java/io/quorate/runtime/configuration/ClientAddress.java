@@ -63,7 +63,7 @@ record ClientAddress(@Nullable String host, int port) {
 
     private static @Nullable String host(ConfigValues values, String key, @Nullable Integer port)
             throws InvalidConfigException {
-        String host = values.text(key + "Address");
+        String host = values.value(key + "Address");
         if (port == null && host != null) {
             throw new InvalidConfigException(key + "Address is set but " + key + " is not set");
         }

@@ -1,6 +1,6 @@
 package io.quorate.runtime.configuration;
 
-import io.quorate.runtime.configuration.KnownKeys.Trait;
+import io.quorate.runtime.configuration.Key.Trait;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,7 +1,6 @@
 package io.quorate.runtime.configuration;
 
 import io.quorate.auth.AuthSettings;
-import io.quorate.model.HostPort;
 import io.quorate.model.ServerId;
 import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.ServiceSettings;
@@ -9,7 +8,6 @@ import io.quorate.runtime.configuration.ServerConfig.Clients;
 import io.quorate.runtime.configuration.ServerConfig.Directories;
 import io.quorate.runtime.configuration.ServerConfig.Storage;
 import io.quorate.runtime.configuration.ServerConfig.Timing;
-import io.quorate.transport.clients.TransportSettings;
 import io.quorate.zab.quorum.Member;
 import java.nio.file.Path;
 import java.util.List;
@@ -129,8 +127,8 @@ public final class ConfigReader {
         Clients clients = clients(ClientAddress.read(values, port("clientPort"), own), secure, service);
         ServerConfig.Membership membership = section.membership(id, dataDir, service);
         Path logDir = values.path("dataLogDir");
-        Directories directories = new Directories(
-                dataDir, logDir == null ? dataDir : logDir, values.propertyFlag("datadir.autocreate", true));
+        Directories directories =
+                new Directories(dataDir, logDir == null ? dataDir : logDir, values.flag("datadir.autocreate"));
         Storage storage = new StorageSection(values, maxFrameBytes()).read();
         ServerConfig.PeerTiming peers = PeerSection.read(values, timing);
         AuthSettings auth = new AuthSection(values).read(section.hasSecureClients());
@@ -160,24 +158,21 @@ public final class ConfigReader {
     }
 
     private void checkElectionAlgorithm() throws InvalidConfigException {
-        if (values.number("electionAlg", 3, Integer.MIN_VALUE, "3") != 3) {
+        if (values.number("electionAlg") != 3) {
             throw new InvalidConfigException("Invalid electionAlg value. Only 3 is supported.");
         }
     }
 
     private Timing timing(boolean ensemble) throws InvalidConfigException {
-        String expectedTick = ConfigValues.MILLIS + ", such as 2000";
-        int tick = values.number("tickTime", 3000, 0, expectedTick);
+        int tick = values.number("tickTime");
         if (tick == 0) {
             throw new InvalidConfigException("tickTime is not set");
         }
         if (tick > Integer.MAX_VALUE / MAX_TIMEOUT_TICKS) {
-            throw InvalidConfigException.badValue("tickTime", String.valueOf(tick), expectedTick);
+            throw InvalidConfigException.badValue("tickTime", String.valueOf(tick));
         }
-        int min = values.number(
-                "minSessionTimeout", -1, Integer.MIN_VALUE, ConfigValues.MILLIS + ", or -1 for two ticks");
-        int max = values.number(
-                "maxSessionTimeout", -1, Integer.MIN_VALUE, ConfigValues.MILLIS + ", or -1 for twenty ticks");
+        int min = values.number("minSessionTimeout");
+        int max = values.number("maxSessionTimeout");
         // A client interprets a timeout of 0 as an expired session.
         min = min == -1 ? tick * MIN_TIMEOUT_TICKS : Math.max(1, min);
         max = max == -1 ? tick * MAX_TIMEOUT_TICKS : max;
@@ -197,15 +192,17 @@ public final class ConfigReader {
     /// Reads `initLimit` or `syncLimit`, bounded so that deadlines in nanoseconds cannot overflow. A standalone
     /// server has no peers, but its replica still needs both limits.
     private int limit(String key, int tick, boolean ensemble, int standaloneTicks) throws InvalidConfigException {
-        String expected = "a number of ticks, such as " + standaloneTicks;
-        int ticks = values.number(key, 0, ensemble ? 0 : Integer.MIN_VALUE, expected);
+        int ticks = values.number(key);
+        if (ensemble && ticks < 0) {
+            throw InvalidConfigException.badValue(key, values.text(key));
+        }
         boolean usable = ticks > 0 && (long) ticks * tick <= Integer.MAX_VALUE;
         if (ensemble && ticks == 0) {
             throw new InvalidConfigException(key + " is not set");
         }
         if (ensemble && !usable) {
-            throw InvalidConfigException.badValue(
-                    key, String.valueOf(ticks), expected + " (less than 25 days in total)");
+            String expected = KnownKeys.declared(key).expected() + " (less than 25 days in total)";
+            throw InvalidConfigException.badValue(key, String.valueOf(ticks), expected);
         }
         return usable ? ticks : standaloneTicks;
     }
@@ -215,40 +212,28 @@ public final class ConfigReader {
         if (address.port() < 0 && secure.port() < 0) {
             values.warn("clientPort is not set, so no client can connect to this server.");
         }
-        int backlog = values.number("clientPortListenBacklog", -1, Integer.MIN_VALUE, "a number of connections, or -1");
-        String connections = "a number of connections, or 0 for no limit";
+        int backlog = values.number("clientPortListenBacklog");
         return new Clients(
                 address.host(),
                 address.port(),
                 backlog < 1 ? -1 : backlog,
-                Math.max(0, values.number("maxClientCnxns", 60, Integer.MIN_VALUE, connections)),
-                values.propertyAtLeast(0, "maxCnxns", 0, connections),
+                values.number("maxClientCnxns"),
+                values.number("maxCnxns"),
                 maxFrameBytes(),
-                values.propertyAtLeast(
-                        1, "globalOutstandingLimit", TransportSettings.DEFAULT_OUTSTANDING, "a number of requests"),
-                values.propertyNumber("nio.sessionlessCnxnTimeout", 10_000, 1, ConfigValues.MILLIS),
-                values.propertyAtLeast(0, "slowRequestMillis", 1000, "milliseconds, or 0 to log none"),
+                values.number("globalOutstandingLimit"),
+                values.number("nio.sessionlessCnxnTimeout"),
+                values.number("slowRequestMillis"),
                 new ThrottlingSection(values).read(service));
     }
 
     private @Nullable Integer port(String key) throws InvalidConfigException {
-        String text = values.text(key);
-        if (text == null) {
-            return null;
-        }
-        String expected = "a port from 1 to 65535, or 0 for any free port";
-        int port = values.number(key, 0, 0, expected);
-        if (port > HostPort.MAX_PORT) {
-            throw InvalidConfigException.badValue(key, text, expected);
-        }
-        return port;
+        return values.value(key) == null ? null : (int) values.longNumber(key, 0);
     }
 
     /// ZooKeeper accepts any number, and operators who want no limit write the largest int.
-    private int maxFrameBytes() {
+    private int maxFrameBytes() throws InvalidConfigException {
         String key = "jute.maxbuffer";
-        String expected = "a number of bytes from 1 to " + MAX_FRAME_BYTES;
-        int bytes = values.propertyNumber(key, 1_048_575, 1, expected);
+        int bytes = values.number(key);
         if (bytes > MAX_FRAME_BYTES) {
             values.warn(key + "=" + bytes + " exceeds the maximum buffer size. Using " + MAX_FRAME_BYTES + ".");
         }

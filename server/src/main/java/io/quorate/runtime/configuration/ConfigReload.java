@@ -1,7 +1,7 @@
 package io.quorate.runtime.configuration;
 
 import io.quorate.replica.FailoverSettings;
-import io.quorate.runtime.configuration.KnownKeys.Trait;
+import io.quorate.runtime.configuration.Key.Trait;
 import io.quorate.zab.quorum.ConfigLines;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -157,7 +157,7 @@ public record ConfigReload(
     /// What `conf` shows beyond ZooKeeper's lines: the changed keys, and those that operators compare between servers.
     public static SortedMap<String, String> shown(ServerConfig config, Map<String, String> changed) {
         SortedMap<String, String> shown = new TreeMap<>(changed);
-        shown.keySet().removeAll(Set.of("maxClientCnxns", "minSessionTimeout", "maxSessionTimeout"));
+        shown.keySet().removeAll(KnownKeys.with(Trait.CONF));
         shown.put("enforceQuota", String.valueOf(config.znodes().writes().enforceQuota()));
         shown.put("memoryLimitBytes", String.valueOf(config.znodes().memoryLimitBytes()));
         shown.put("console.changes", String.valueOf(config.admin().changes()));

@@ -85,7 +85,7 @@ public record ConfigText(
         List<String> warnings = new ArrayList<>();
         read.entries.forEach((key, value) -> {
             String effectiveValue = KnownKeys.stripsComments(key) ? TextDecoder.stripQuotesAndComment(value) : value;
-            if (KnownKeys.is(KnownKeys.Trait.VERBATIM, key)) {
+            if (KnownKeys.is(Key.Trait.VERBATIM, key)) {
                 effectiveValue = verbatim.entries.getOrDefault(key, "");
             }
             if (!effectiveValue.equals(value) && !DIRECTORIES.contains(key)) {

@@ -1,5 +1,6 @@
 package io.quorate.runtime.configuration;
 
+import io.quorate.runtime.configuration.Key.Trait;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -12,17 +13,14 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.DoublePredicate;
 import org.jspecify.annotations.Nullable;
 
-/// Typed access to configuration values. A setting comes only from the file. A property comes from the file or,
-/// failing that, from a system property, which usually has the prefix `zookeeper.`. In the file, only
-/// {@link PrefixedKeys some keys} take effect with that prefix.
+/// Reads values as their {@link Key declarations} say. A value comes from the file or, failing that, from a system
+/// property, which usually has the prefix `zookeeper.`. In the file, only {@link PrefixedKeys some keys} take effect
+/// with that prefix.
+///
+/// ZooKeeper silently replaces an invalid property with its default; this class also warns.
 final class ConfigValues {
-
-    /// The expected value of a duration, for error messages.
-    static final String MILLIS = "milliseconds, a whole number";
-
     private static final String INVALID = " cannot be used: expected ";
     private static final int HEXADECIMAL = 16;
 
@@ -58,37 +56,38 @@ final class ConfigValues {
         return prefixed.keySet();
     }
 
-    // ---- settings
-
-    /// Returns null if the key is missing or empty.
+    /// Returns the value that is set; null if the key is missing or empty.
     @Nullable
-    String text(String key) {
+    String value(String key) {
+        Key declared = KnownKeys.declared(key);
         String value = file.get(key);
-        return value == null || value.isEmpty() ? null : value;
-    }
-
-    int number(String key, int defaultValue, int atLeast, String expected) throws InvalidConfigException {
-        String value = text(key);
-        return value == null ? defaultValue : parse(key, value, atLeast, expected);
-    }
-
-    boolean flag(String key, boolean defaultValue) throws InvalidConfigException {
-        String value = file.get(key);
-        if (value == null) {
-            return defaultValue;
+        if (value != null && value.isEmpty()) {
+            value = null;
         }
-        return switch (value.toLowerCase(Locale.ROOT)) {
-            case "true" -> true;
-            case "false" -> false;
-            default ->
-                throw new InvalidConfigException(
-                        "Invalid option " + value + " for " + key + ". Choose 'true' or 'false.'");
-        };
+        if (declared.is(Trait.FILE_ONLY)) {
+            return value;
+        }
+        if (value == null) {
+            value = prefixed.get(key);
+        }
+        if (value == null) {
+            value = system.getProperty(KnownKeys.PREFIX + key);
+        }
+        if (value == null && declared.is(Trait.NO_PREFIX)) {
+            value = system.getProperty(key);
+        }
+        return value == null || value.isBlank() ? null : value.trim();
+    }
+
+    /// Returns the value or the default; empty if there is neither.
+    String text(String key) {
+        String value = value(key);
+        return value == null ? KnownKeys.declared(key).defaultValue() : value;
     }
 
     @Nullable
     Path path(String key) throws InvalidConfigException {
-        String value = text(key);
+        String value = value(key);
         if (value == null) {
             return null;
         }
@@ -103,28 +102,6 @@ final class ConfigValues {
         } catch (InvalidPathException e) {
             throw InvalidConfigException.badValue(key, value, "a path (" + e.getMessage() + ")");
         }
-    }
-
-    // ---- properties
-
-    @Nullable
-    String property(String key) {
-        String value = text(key);
-        if (value == null) {
-            value = prefixed.get(key);
-        }
-        if (value == null) {
-            value = system.getProperty(KnownKeys.PREFIX + key);
-        }
-        if (value == null && KnownKeys.is(KnownKeys.Trait.NO_PREFIX, key)) {
-            value = system.getProperty(key);
-        }
-        return value == null || value.isBlank() ? null : value.trim();
-    }
-
-    String property(String key, String defaultValue) {
-        String value = property(key);
-        return value == null ? defaultValue : value;
     }
 
     /// Returns all properties whose keys start with `prefix`.
@@ -142,43 +119,83 @@ final class ConfigValues {
         return found;
     }
 
-    /// Reads a numeric property. For an invalid value, ZooKeeper silently uses the default; this method also warns.
-    int propertyNumber(String key, int defaultValue, int atLeast, String expected) {
-        return (int) propertyLong(key, defaultValue, atLeast, Integer.MAX_VALUE, expected);
-    }
-
-    /// Reads a non-negative number for a key that ZooKeeper does not have. An invalid value is therefore an error.
-    int strictProperty(String key, int defaultValue, String expected) throws InvalidConfigException {
-        String value = property(key);
-        return value == null ? defaultValue : parse(key, value, 0, expected + commentHint(value));
-    }
-
-    /// Like {@link #propertyNumber}, but raises smaller values to `min`, as ZooKeeper does for such keys.
-    int propertyAtLeast(int min, String key, int defaultValue, String expected) {
-        return Math.max(min, propertyNumber(key, defaultValue, Integer.MIN_VALUE, expected));
-    }
-
-    /// Like {@link #propertyNumber}, for keys that ZooKeeper reads as a long. Clamps the value to a non-negative int.
-    int propertyNonNegative(String key, int defaultValue, String expected) {
-        long number = propertyLong(key, defaultValue, Long.MIN_VALUE, expected);
-        return Math.clamp(number, 0, Integer.MAX_VALUE);
-    }
-
-    /// Like {@link #propertyNumber}, for a decimal number.
-    double propertyDouble(String key, double defaultValue, DoublePredicate isValid, String expected) {
-        String value = property(key);
-        if (value == null) {
-            return defaultValue;
+    boolean flag(String key) throws InvalidConfigException {
+        Key declared = KnownKeys.declared(key);
+        String defaultValue = declared.defaultValue();
+        if (declared.type() != Key.Type.YES_NO) {
+            return flag(key, defaultValue.equals("true"));
         }
+        String value = text(key);
+        String other = defaultValue.equals("yes") ? "no" : "yes";
+        if (!value.equals(other) && !value.equals(defaultValue)) {
+            warn(invalidValue(key, value, other + " or " + defaultValue) + ". Using " + defaultValue
+                    + ", as ZooKeeper does.");
+        }
+        return value.equals(other) == other.equals("yes");
+    }
+
+    /// For a default that is computed.
+    boolean flag(String key, boolean defaultValue) throws InvalidConfigException {
+        Key declared = KnownKeys.declared(key);
+        String value = declared.is(Trait.FILE_ONLY) ? file.get(key) : value(key);
+        if (value != null && !value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
+            if (declared.is(Trait.FILE_ONLY)) {
+                throw new InvalidConfigException(
+                        "Invalid option " + value + " for " + key + ". Choose 'true' or 'false.'");
+            }
+            if (declared.is(Trait.STRICT)) {
+                throw new InvalidConfigException(invalidValue(key, value, "true or false"));
+            }
+            warn(invalidValue(key, value, "true or false") + ". Using false, as ZooKeeper does.");
+        }
+        return value == null ? defaultValue : value.equalsIgnoreCase("true");
+    }
+
+    /// A key of the type `long` is capped at the largest int.
+    int number(String key) throws InvalidConfigException {
+        return Math.clamp(longNumber(key), Integer.MIN_VALUE, Integer.MAX_VALUE);
+    }
+
+    long longNumber(String key) throws InvalidConfigException {
+        return longNumber(key, Long.parseLong(KnownKeys.declared(key).defaultValue()));
+    }
+
+    /// For a default that is computed.
+    long longNumber(String key, long defaultValue) throws InvalidConfigException {
+        return longNumber(key, defaultValue, KnownKeys.declared(key).expected());
+    }
+
+    long longNumber(String key, long defaultValue, String expected) throws InvalidConfigException {
+        Key declared = KnownKeys.declared(key);
+        String value = value(key);
+        Long number = value == null ? null : inRange(value, declared.min(), declared.max());
+        if (value != null && number == null) {
+            if (declared.is(Trait.FILE_ONLY)) {
+                throw InvalidConfigException.badValue(key, value, expected);
+            }
+            if (declared.is(Trait.STRICT)) {
+                throw new InvalidConfigException(invalidValue(key, value, expected));
+            }
+            warn(invalidValue(key, value, expected)
+                    + (defaultValue == -1 ? ". The key is ignored." : ". Using " + defaultValue + "."));
+        }
+        return declared.raised(number == null ? defaultValue : number);
+    }
+
+    double decimal(String key) {
+        Key declared = KnownKeys.declared(key);
         try {
-            double number = Double.parseDouble(value);
-            if (isValid.test(number)) {
+            double number = Double.parseDouble(text(key));
+            if (declared.range().isEmpty()
+                    ? Double.isFinite(number)
+                    : (number >= (double) declared.min() && number <= (double) declared.max())) {
                 return number;
             }
         } catch (NumberFormatException e) {
             // Reported below.
         }
-        warn(invalidValue(key, value, expected) + ". Using " + defaultValue + ".");
+        double defaultValue = Double.parseDouble(declared.defaultValue());
+        warn(invalidValue(key, text(key)) + ". Using " + defaultValue + ".");
         return defaultValue;
     }
 
@@ -190,23 +207,14 @@ final class ConfigValues {
                 .toList();
     }
 
-    long propertyLong(String key, long defaultValue, long atLeast, String expected) {
-        return propertyLong(key, defaultValue, atLeast, Long.MAX_VALUE, expected);
-    }
-
-    private long propertyLong(String key, long defaultValue, long atLeast, long atMost, String expected) {
-        String value = property(key);
-        Long number = value == null ? null : inRange(value, atLeast, atMost);
-        if (value != null && number == null) {
-            warn(invalidValue(key, value, expected)
-                    + (defaultValue == -1 ? ". The key is ignored." : ". Using " + defaultValue + "."));
-        }
-        return number == null ? defaultValue : number;
+    static String invalidValue(String key, String value) {
+        return invalidValue(key, value, KnownKeys.declared(key).expected());
     }
 
     /// Builds the warning for an invalid value. As in ZooKeeper, a trailing comment is part of a property's value.
     static String invalidValue(String key, String value, String expected) {
-        return key + "=" + value + INVALID + expected + commentHint(value);
+        String hint = value.contains("#") ? ", and comments on lines of their own" : "";
+        return key + "=" + value + INVALID + expected + hint;
     }
 
     /// Returns the part of a warning that {@link #invalidValue} has built; null for any other warning.
@@ -214,37 +222,6 @@ final class ConfigValues {
         int at = warning.indexOf(INVALID);
         int end = warning.indexOf(". ", at);
         return at < 0 ? null : warning.substring(0, end < 0 ? warning.length() : end);
-    }
-
-    private static String commentHint(String value) {
-        return value.contains("#") ? ", and comments on lines of their own" : "";
-    }
-
-    /// As in ZooKeeper, anything but `true` is false.
-    boolean propertyFlag(String key, boolean defaultValue) {
-        String value = property(key);
-        if (value != null && !value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
-            warn(invalidValue(key, value, "true or false") + ". Using false, as ZooKeeper does.");
-        }
-        return value == null ? defaultValue : value.equalsIgnoreCase("true");
-    }
-
-    /// Whether a property is exactly `word`. ZooKeeper compares such values case-sensitively.
-    boolean propertyIs(String word, String key, String defaultValue) {
-        String value = property(key, defaultValue);
-        if (!value.equals(word) && !value.equals(defaultValue)) {
-            warn(invalidValue(key, value, word + " or " + defaultValue) + ". Using " + defaultValue
-                    + ", as ZooKeeper does.");
-        }
-        return value.equals(word);
-    }
-
-    private static int parse(String key, String value, int atLeast, String expected) throws InvalidConfigException {
-        Long number = inRange(value, atLeast, Integer.MAX_VALUE);
-        if (number == null) {
-            throw InvalidConfigException.badValue(key, value, expected);
-        }
-        return number.intValue();
     }
 
     /// Parses a decimal or hexadecimal number. Returns null if it is malformed or out of range.

@@ -1,5 +1,6 @@
 package io.quorate.runtime.configuration;
 
+import io.quorate.zab.quorum.ConfigLines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -28,9 +29,6 @@ final class ConfigWarnings {
             "disableAutoWatchReset",
             "shuffle",
             "jmx.");
-
-    /// ZooKeeper reads these only from the file. This server also accepts them as system properties.
-    private static final Set<String> ALSO_PROPERTIES = Set.of("metricsProvider.", "jvm.pause.", "multiAddress.");
 
     private final ConfigValues values;
     private final List<String> ignoredKeys = new ArrayList<>();
@@ -71,7 +69,7 @@ final class ConfigWarnings {
     }
 
     private void checkProperty(String key, String name, String value) {
-        if (KnownKeys.isSetting(key) && !startsWithAny(ALSO_PROPERTIES, key)) {
+        if (ConfigLines.isMembership(key) || (KnownKeys.isSetting(key) && KnownKeys.is(Key.Trait.FILE_ONLY, key))) {
             values.warn(name + " has no effect: " + key + " is read only from the configuration file.");
         } else {
             checkKey(key, name, value);
@@ -85,7 +83,7 @@ final class ConfigWarnings {
                 // The value is omitted: it may be a password.
                 values.warn(ConfigWarningKind.HARMLESS, name + " is not supported yet and has no effect.");
             }
-        } else if (KnownKeys.is(KnownKeys.Trait.WITHOUT_EFFECT, key)) {
+        } else if (KnownKeys.is(Key.Trait.WITHOUT_EFFECT, key)) {
             ignoredKeys.add(name);
         } else if (key.startsWith(CLIENT_KEY_STORE_PREFIX)) {
             values.warn(

@@ -25,23 +25,20 @@ record EnsembleSection(
         EnsembleConfig lastSeen,
         boolean ensembleOfOneAllowed,
         @Nullable Path rewritten) {
-    private static final int CONNECT_TIMEOUT_MILLIS = 5000;
-    private static final int BIND_TRIES = 3;
-
     /// ZooKeeper puts the id into the top byte of session ids.
     private static final long MAX_SAFE_ID = 255;
 
     /// @param file the configuration file; null if there is none
     static EnsembleSection read(ConfigValues values, Map<String, String> entries, @Nullable Path file)
             throws InvalidConfigException {
-        boolean standaloneEnabled = values.flag("standaloneEnabled", true);
+        boolean standaloneEnabled = values.flag("standaloneEnabled");
         Configurations dynamic = DynamicFiles.read(values, entries, file);
         EnsembleSection section = new EnsembleSection(
                 values,
                 dynamic.current(),
                 dynamic.lastSeen(),
                 !standaloneEnabled,
-                file == null || !values.flag("reconfigEnabled", false) ? null : DynamicFiles.rewritten(entries, file));
+                file == null || !values.flag("reconfigEnabled") ? null : DynamicFiles.rewritten(entries, file));
         section.checkMembers();
         return section;
     }
@@ -83,7 +80,7 @@ record EnsembleSection(
             throw new InvalidConfigException(problem);
         }
         int voters = ensemble.voters();
-        boolean hasOracle = voters == 2 && values.text("oraclePath") != null;
+        boolean hasOracle = voters == 2 && values.value("oraclePath") != null;
         if (isEnsemble() && voters % 2 == 0 && ensemble.groups() == null && !hasOracle) {
             values.warn(
                     ConfigWarningKind.EVEN_VOTERS,
@@ -105,7 +102,7 @@ record EnsembleSection(
 
     /// As in ZooKeeper, multiple addresses must be enabled explicitly: other servers may not support them.
     private boolean severalAddresses() throws InvalidConfigException {
-        boolean enabled = values.propertyFlag("multiAddress.enabled", false);
+        boolean enabled = values.flag("multiAddress.enabled");
         for (Member member : ensemble.members().values()) {
             if (!enabled && member.addresses().size() > 1) {
                 throw new InvalidConfigException("server." + member.server() + " has "
@@ -133,7 +130,7 @@ record EnsembleSection(
                     false,
                     false,
                     0,
-                    CONNECT_TIMEOUT_MILLIS,
+                    Integer.parseInt(KnownKeys.declared("cnxTimeout").defaultValue()),
                     0,
                     null,
                     null);
@@ -147,10 +144,10 @@ record EnsembleSection(
                 settings(),
                 service,
                 severalAddresses(),
-                values.flag("quorumListenOnAllIPs", false),
+                values.flag("quorumListenOnAllIPs"),
                 observerMasterPort(),
-                values.propertyNumber("cnxTimeout", CONNECT_TIMEOUT_MILLIS, 1, "milliseconds, at least 1"),
-                values.propertyNumber("electionPortBindRetry", BIND_TRIES, 0, "a number of attempts, 0 for no limit"),
+                values.number("cnxTimeout"),
+                values.number("electionPortBindRetry"),
                 oracle(),
                 rewritten);
     }
@@ -165,32 +162,29 @@ record EnsembleSection(
 
     private MembershipSettings settings() throws InvalidConfigException {
         return new MembershipSettings(
-                values.flag("reconfigEnabled", false),
+                values.flag("reconfigEnabled"),
                 !ensembleOfOneAllowed,
-                values.propertyFlag("multiAddress.enabled", false),
+                values.flag("multiAddress.enabled"),
                 observers());
     }
 
     private ObserverSettings observers() throws InvalidConfigException {
-        ObserverSettings defaults = ObserverSettings.DEFAULT;
-        String millis = "milliseconds, 0 or more";
         return new ObserverSettings(
-                values.propertyNonNegative("observer.election.DelayMs", defaults.delayMillis(), millis),
+                values.number("observer.election.DelayMs"),
                 observerMasterPort() != 0,
-                values.propertyNonNegative("observer.reconnectDelayMs", defaults.roundDelayMillis(), millis));
+                values.number("observer.reconnectDelayMs"));
     }
 
     private int observerMasterPort() throws InvalidConfigException {
-        String expected = "a port, or 0 if only the leader serves observers";
-        int port = Math.max(0, values.number("observerMasterPort", 0, Integer.MIN_VALUE, expected));
+        int port = values.number("observerMasterPort");
         if (port > HostPort.MAX_PORT) {
-            throw InvalidConfigException.badValue("observerMasterPort", String.valueOf(port), expected);
+            throw InvalidConfigException.badValue("observerMasterPort", String.valueOf(port));
         }
         return port;
     }
 
     private void checkPeerType(ServerId self) throws InvalidConfigException {
-        String text = values.text("peerType");
+        String text = values.value("peerType");
         if (text == null) {
             return;
         }

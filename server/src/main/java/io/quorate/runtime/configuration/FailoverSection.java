@@ -10,17 +10,11 @@ final class FailoverSection {
     private FailoverSection() {}
 
     static FailoverSettings read(ConfigValues values) throws InvalidConfigException {
-        FailoverSettings defaults = FailoverSettings.DEFAULT;
-        int holdMillis = values.strictProperty(
-                "maxClientHoldMillis",
-                defaults.maxHoldMillis(),
-                "milliseconds, such as " + defaults.maxHoldMillis() + ", or 0 to disconnect clients at each election");
+        int holdMillis = values.number("maxClientHoldMillis");
         String key = "leaderTimeoutMillis";
-        String expected = "at least " + MIN_LEADER_TIMEOUT_MILLIS + " milliseconds, such as "
-                + defaults.leaderTimeoutMillis() + ", or 0 to use only syncLimit";
-        int timeoutMillis = values.strictProperty(key, defaults.leaderTimeoutMillis(), expected);
+        int timeoutMillis = values.number(key);
         if (timeoutMillis > 0 && timeoutMillis < MIN_LEADER_TIMEOUT_MILLIS) {
-            throw InvalidConfigException.badValue(key, String.valueOf(timeoutMillis), expected);
+            throw InvalidConfigException.badValue(key, String.valueOf(timeoutMillis));
         }
         return new FailoverSettings(holdMillis, timeoutMillis);
     }

@@ -15,6 +15,11 @@ public final class InvalidConfigException extends Exception {
         super(lines.getMessage(), lines);
     }
 
+    /// The message says what the key's declaration expects.
+    static InvalidConfigException badValue(String key, String value) {
+        return badValue(key, value, KnownKeys.declared(key).expected());
+    }
+
     /// @param expected completes the sentence "expected ..."
     static InvalidConfigException badValue(String key, String value, String expected) {
         return new InvalidConfigException(key + "=" + value + " cannot be used: expected " + expected);

@@ -1,145 +1,50 @@
 package io.quorate.runtime.configuration;
 
 import io.quorate.model.NearestName;
+import io.quorate.runtime.configuration.Key.Trait;
 import io.quorate.zab.quorum.ConfigLines;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// All keys of ZooKeeper 3.10, each once, with how this server treats them. `docs/keys.md` describes each.
+/// The keys that `keys.txt` declares.
 final class KnownKeys {
     static final String PREFIX = "zookeeper.";
 
-    enum Trait {
-        IMPLEMENTED,
-        /// Tunes ZooKeeper internals which do not exist here, or enables what this server always does.
-        WITHOUT_EFFECT,
-        /// Setting it causes a warning.
-        NOT_YET_SUPPORTED,
-        /// ZooKeeper reads it only from the file. It turns all other keys into system properties.
-        FILE_ONLY,
-        /// The value may contain `#` or quotes, and servers write such values themselves.
-        FILE_NAME,
-        /// Can disable ACLs or lose acknowledged writes. So the value is used exactly as ZooKeeper reads
-        /// it, including comments and quotes.
-        VERBATIM,
-        /// Its system property has no prefix `zookeeper.`.
-        NO_PREFIX,
-        /// Takes effect with `quorate reload`.
-        RELOADABLE,
-        /// Also takes effect as soon as the file changes. Add no keys: operators prepare files for a later restart.
-        WATCHED
-    }
+    /// Stands for each key that ends with `.location`, without that ending.
+    private static final String STORE = "STORE";
 
-    private static final Map<String, Set<Trait>> KEYS = new LinkedHashMap<>();
+    /// As written in the file, with {@link #STORE} and families.
+    static final List<Key> DECLARATIONS = declarations();
+
+    private static final Map<String, Key> KEYS = new LinkedHashMap<>();
+    private static final List<String> FAMILY_PREFIXES = new ArrayList<>();
 
     static {
-        declare(Set.of(Trait.IMPLEMENTED), """
-                observer.election.DelayMs observer.reconnectDelayMs reconfigDirectory permanentServers
-                joinAs advertisedClientHost
-                stopKeepsQuorum snapCount snapSizeLimitInKb snapshot.compression.method digest.enabled
-                closeSessionTxn.enabled serializeLastProcessedZxid.enabled fastleader.minNotificationInterval
-                fastleader.maxNotificationInterval quorumCnxnTimeoutMs tcpKeepAlive
-                leaderConnectDelayDuringRetryMs leader.maxTimeToWaitForEpoch forceSnapshotSync
-                leader.maxConcurrentSnapSyncs leader.maxConcurrentDiffSyncs txnLogSizeLimitInKb preAllocSize
-                commitLogCount snapshot.trust.empty datadir.autocreate db.autocreate healFromPeers
-                fileCheckBytesPerSecond purgeWhenDiskIsLow directLogWrites
-                DigestAuthenticationProvider.superDigest DigestAuthenticationProvider.digestAlg
-                DigestAuthenticationProvider.enabled sessionRequireClientSASLAuth enforce.auth.enabled
-                enforce.auth.schemes enableEagerACLCheck ensembleAuthName audit.enable audit.reads traceEndpoint
-                pathStats.enabled pathStats.initialDelay pathStats.delay pathStats.topPathMax
-                client.portUnification leaderServes linearizableReads watchHistoryBytes extensionOperations
-                earlyCommits
-                cnxTimeout electionPortBindRetry largeRequestThreshold request_throttle_stall_time
-                snapshotSizeFactor request_throttle_drop_stale request_stale_connection_check
-                request_stale_latency_check admin.enableServer admin.serverAddress admin.serverPort
-                admin.commandURL admin.portUnification admin.forceHttps admin.needClientAuth
-                admin.tokenPath hardened
-                admin.rateLimiterIntervalInMS metricsProvider.httpsPort metricsProvider.ssl.need.client.auth
-                metricsProvider.ssl.want.client.auth metricsProvider.ssl.enabledProtocols
-                metricsProvider.ssl.ciphersuites fips-mode X509AuthenticationProvider.superUser
-                SASLAuthenticationProvider.superPassword superUser allowSaslFailedClients letAnySaslUserDoX
-                sasl.serverconfig kerberos.removeHostFromPrincipal kerberos.removeRealmFromPrincipal
-                kerberos.minReLoginTimeMs kinit security.auth_to_local ssl.protocol ssl.enabledProtocols
-                ssl.ciphersuites ssl.hostnameVerification ssl.clientHostnameVerification ssl.authProvider
-                ssl.crl ssl.ocsp ssl.clientAuth ssl.quorum.protocol ssl.quorum.enabledProtocols
-                ssl.quorum.ciphersuites ssl.quorum.hostnameVerification ssl.quorum.clientHostnameVerification
-                ssl.quorum.crl ssl.quorum.ocsp ssl.quorum.clientAuth serverCnxnFactory extendedTypesEnabled
-                emulate353TTLNodes""");
-        declare(Set.of(Trait.IMPLEMENTED, Trait.FILE_ONLY), """
-                observerMasterPort dataDir dataLogDir clientPort clientPortAddress secureClientPort
-                secureClientPortAddress tickTime clientPortListenBacklog
-                initLimit syncLimit connectToLearnerMasterLimit electionAlg peerType standaloneEnabled
-                reconfigEnabled quorumListenOnAllIPs sslQuorum portUnification quorum.auth.enableSasl
-                quorum.auth.serverRequireSasl quorum.auth.learnerRequireSasl multiAddress.enabled
-                jvm.pause.monitor jvm.pause.sleep.time.ms jvm.pause.warn-threshold.ms
-                jvm.pause.info-threshold.ms localSessionsEnabled localSessionsUpgradingEnabled
-                metricsProvider.className metricsProvider.httpHost metricsProvider.httpPort
-                metricsProvider.exportJvmInfo quorum.auth.learner.saslLoginContext
-                quorum.auth.server.saslLoginContext quorum.auth.kerberos.servicePrincipal""");
-        declare(Set.of(Trait.IMPLEMENTED, Trait.FILE_ONLY, Trait.FILE_NAME), "dynamicConfigFile oraclePath");
-        declare(Set.of(Trait.IMPLEMENTED, Trait.FILE_ONLY, Trait.RELOADABLE, Trait.WATCHED), """
-                maxClientCnxns autopurge.snapRetainCount autopurge.purgeInterval""");
-        declare(Set.of(Trait.IMPLEMENTED, Trait.NO_PREFIX), """
-                jute.maxbuffer jute.maxbuffer.extrasize readonlymode.enabled znode.container.checkIntervalMs
-                znode.container.maxPerMinute znode.container.maxNeverUsedIntervalMs""");
-        declare(
-                Set.of(Trait.IMPLEMENTED, Trait.NO_PREFIX, Trait.RELOADABLE, Trait.WATCHED),
-                "fsync.warningthresholdms");
-        declare(Set.of(Trait.IMPLEMENTED, Trait.RELOADABLE, Trait.WATCHED), """
-                maxCnxns globalOutstandingLimit nio.sessionlessCnxnTimeout slowRequestMillis
-                certificateWarningDays backupWarningHours largeRequestMaxBytes request_throttle_max_requests
-                throttled_op_wait_time connection_throttle_tokens connection_throttle_fill_time
-                connection_throttle_fill_count connection_throttle_freeze_time connection_throttle_drop_increase
-                connection_throttle_drop_decrease connection_throttle_decrease_ratio
-                connection_throttle_weight_enabled connection_throttle_global_session_weight
-                connection_throttle_renew_session_weight connection_throttle_local_session_weight
-                4lw.commands.whitelist""");
-        declare(Set.of(Trait.IMPLEMENTED, Trait.RELOADABLE), """
-                enforceQuota memoryLimitBytes multiRead.maxOps multiRead.maxResponseBytes maxClientHoldMillis
-                leaderTimeoutMillis console.changes admin.snapshot.enabled admin.restore.enabled logLevel""");
-        declare(Set.of(Trait.IMPLEMENTED, Trait.FILE_ONLY, Trait.RELOADABLE), "minSessionTimeout maxSessionTimeout");
-        declare(Set.of(Trait.IMPLEMENTED, Trait.VERBATIM), "skipACL forceSync");
-        declare(Set.of(Trait.WITHOUT_EFFECT), """
-                maxBatchSize flushDelay maxWriteQueuePollTime request_throttler.shutdownTimeout
-                nio.numSelectorThreads nio.numWorkerThreads nio.directBufferBytes nio.shutdownTimeout
-                netty.advancedFlowControl.enabled intBufferStartingSizeBytes maxResponseCacheSize
-                maxGetChildrenResponseCacheSize watchManagerName watcherCleanThreshold
-                watcherCleanIntervalInSeconds watcherCleanThreadsNum maxInProcessingDeadWatchers
-                bitHashCacheSize commitProcessor.numWorkerThreads commitProcessor.shutdownTimeout
-                commitProcessor.maxReadBatchSize commitProcessor.maxCommitBatchSize leader.ackLoggingFrequency
-                leader.closeSocketAsync learner.closeSocketAsync learner.asyncSending
-                forward_learner_requests_to_commit_processor_disabled follower.skipLearnerRequestToNextProcessor
-                metricsProvider.numWorkerThreads metricsProvider.maxQueueSize
-                metricsProvider.workerShutdownTimeoutMs metricsProvider.httpVersion
-                metricsProvider.prometheusMetricsSummaryRotateIntervalSeconds kerberos.shutdownTimeoutMs
-                admin.httpVersion admin.idleTimeout client.certReload ssl.handshakeDetectionTimeoutMillis
-                ssl.quorum.handshakeDetectionTimeoutMillis ssl.sslProvider ssl.allowReverseDnsLookup
-                ssl.quorum.allowReverseDnsLookup pathStats.slotCapacity pathStats.slotDuration
-                pathStats.maxDepth pathStats.sampleRate clientTcpKeepAlive observerMaster.sizeLimit""");
-        declare(Set.of(Trait.WITHOUT_EFFECT, Trait.FILE_ONLY), """
-                syncEnabled multiAddress.reachabilityCheckEnabled multiAddress.reachabilityCheckTimeoutMs
-                quorum.cnxn.threads.size sslQuorumReloadCertFiles""");
-        declare(Set.of(Trait.WITHOUT_EFFECT, Trait.NO_PREFIX), "leader.nodelay follower.nodelay");
-        declare(Set.of(Trait.NOT_YET_SUPPORTED), """
-                netty.server.outstandingHandshake.limit netty.server.earlyDropSecureConnectionHandshakes
-                IPAuthenticationProvider.usexforwardedfor kerberos.canonicalizeHostNames requireKerberosConfig
-                testingonly.initialZxid test.allowDiscontinuousProposals audit.impl.class messageTracker.Enabled
-                messageTracker.BufferSize ssl.context.supplier.class ssl.quorum.context.supplier.class
-                jmx.log4j.disable jmx.log4j.mbean controllerPort""");
-        String stores = """
-                metricsProvider.ssl.keyStore metricsProvider.ssl.trustStore ssl.keyStore ssl.trustStore
-                ssl.server.trustStore ssl.quorum.server.trustStore ssl.quorum.client.keyStore
-                ssl.quorum.keyStore ssl.quorum.trustStore""";
-        for (String detail : List.of("location", "password", "passwordPath", "type")) {
-            declare(Set.of(Trait.IMPLEMENTED), stores.replace("Store", "Store." + detail));
+        List<String> stores = new ArrayList<>();
+        for (Key key : DECLARATIONS) {
+            String name = key.name();
+            if (name.startsWith(STORE)) {
+                for (String store : stores) {
+                    KEYS.put(name.replace(STORE, store), key);
+                }
+            } else if (key.type() != Key.Type.FAMILY) {
+                KEYS.put(name, key);
+            } else if (!ConfigLines.isMembership(name)) {
+                FAMILY_PREFIXES.add(name.substring(0, name.lastIndexOf('.') + 1));
+            }
+            if (name.endsWith(".location")) {
+                stores.add(name.substring(0, name.lastIndexOf('.')));
+            }
         }
     }
-
-    /// Key prefixes. The rest of such a key is arbitrary.
-    static final Set<String> IMPLEMENTED_PREFIXES = Set.of(AuthSection.PROVIDER_PREFIX, "superUser.");
 
     private KnownKeys() {}
 
@@ -148,24 +53,45 @@ final class KnownKeys {
         return key.startsWith(PREFIX) ? key.substring(PREFIX.length()) : key;
     }
 
-    private static void declare(Set<Trait> traits, String keys) {
-        for (String key : keys.trim().split("\\s+", -1)) {
-            KEYS.put(key, traits);
+    private static List<Key> declarations() {
+        try (InputStream in = Objects.requireNonNull(Key.class.getResourceAsStream("keys.txt"), "keys.txt")) {
+            List<Key> keys = new ArrayList<>();
+            String section = "";
+            for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\n", -1)) {
+                if (line.startsWith("[")) {
+                    section = line.substring(1, line.indexOf(']'));
+                } else if (!line.isBlank() && !line.startsWith("#")) {
+                    keys.addAll(Key.parse(line, section));
+                }
+            }
+            return List.copyOf(keys);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read keys.txt from the class path", e);
         }
     }
 
-    static boolean is(Trait trait, String key) {
-        return KEYS.getOrDefault(key, Set.of()).contains(trait);
+    /// Returns the declaration of a key that the code reads.
+    static Key declared(String name) {
+        Key key = KEYS.get(name);
+        if (key == null) {
+            throw new IllegalArgumentException(name + " is not declared in keys.txt");
+        }
+        return key;
     }
 
-    /// Without the key prefixes.
+    static boolean is(Trait trait, String name) {
+        Key key = KEYS.get(name);
+        return key != null && key.is(trait);
+    }
+
+    /// Without the families.
     static List<String> with(Trait trait) {
         return KEYS.keySet().stream().filter(key -> is(trait, key)).toList();
     }
 
     /// Whether ZooKeeper reads the key only from the file.
     static boolean isSetting(String key) {
-        return is(Trait.FILE_ONLY, key) || ConfigLines.isMembership(key);
+        return is(Trait.SETTING, key) || ConfigLines.isMembership(key);
     }
 
     /// Whether comments and quotes are stripped from the key's value. With them, ZooKeeper would fail to start
@@ -181,7 +107,7 @@ final class KnownKeys {
     static boolean isSupported(String key) {
         return is(Trait.IMPLEMENTED, key)
                 || is(Trait.WITHOUT_EFFECT, key)
-                || IMPLEMENTED_PREFIXES.stream().anyMatch(key::startsWith)
+                || FAMILY_PREFIXES.stream().anyMatch(key::startsWith)
                 || ConfigLines.isMembership(key);
     }
 
@@ -196,7 +122,7 @@ final class KnownKeys {
         String nearest = null;
         int best = Math.max(1, unknown.length() / 5) + 1;
         for (String key : KEYS.keySet()) {
-            if (Math.abs(key.length() - unknown.length()) >= best) {
+            if (Math.abs(key.length() - unknown.length()) >= best || is(Trait.UNLISTED, key)) {
                 continue;
             }
             int editDistance = key.equalsIgnoreCase(unknown) ? 0 : NearestName.distance(key, unknown);

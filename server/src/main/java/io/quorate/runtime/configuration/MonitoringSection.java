@@ -20,12 +20,11 @@ record MonitoringSection(ConfigValues values) {
     /// A level without a name is not for the root logger, so that it never silences the audit log.
     private Map<String, String> logLevels() {
         String key = "logLevel";
-        String value = values.property(key, "");
+        String value = values.text(key);
         Map<String, String> levels = new HashMap<>();
         for (String part : ConfigValues.commaSeparated(value)) {
             if (!part.matches("(?i)([\\w.]+:)?(ERROR|WARN|INFO|DEBUG|TRACE)")) {
-                String expected = "ERROR, WARN, INFO, DEBUG or TRACE, or a list such as WARN,io.quorate.election:INFO";
-                values.warn(ConfigValues.invalidValue(key, value, expected) + ". The key is ignored.");
+                values.warn(ConfigValues.invalidValue(key, value) + ". The key is ignored.");
                 return Map.of();
             }
             int colon = part.indexOf(':');
@@ -35,22 +34,21 @@ record MonitoringSection(ConfigValues values) {
     }
 
     private @Nullable PathReports pathReports() throws InvalidConfigException {
-        String minutes = "minutes, a whole number";
         PathReports reports = new PathReports(
-                values.propertyNonNegative("pathStats.initialDelay", 5, minutes),
-                values.propertyNumber("pathStats.delay", 5, 1, minutes),
-                values.propertyNumber("pathStats.topPathMax", 20, 1, "a number of paths"));
-        return values.propertyFlag("pathStats.enabled", false) ? reports : null;
+                values.number("pathStats.initialDelay"),
+                values.number("pathStats.delay"),
+                values.number("pathStats.topPathMax"));
+        return values.flag("pathStats.enabled") ? reports : null;
     }
 
     /// As in OpenTelemetry's settings, an endpoint without a path is a base URL, and `/v1/traces` is appended.
     private @Nullable URI traces() throws InvalidConfigException {
         String key = "traceEndpoint";
-        String value = values.property(key);
+        String value = values.value(key);
         if (value == null) {
             return null;
         }
-        if (values.property("slowRequestMillis", "").equals("0")) {
+        if (values.text("slowRequestMillis").equals("0")) {
             values.warn(key + " has no effect with slowRequestMillis=0: only slow requests are traced.");
         }
         try {
@@ -70,9 +68,9 @@ record MonitoringSection(ConfigValues values) {
 
     private @Nullable Pauses pauses() throws InvalidConfigException {
         Pauses pauses = new Pauses(
-                values.propertyNumber("jvm.pause.sleep.time.ms", 500, 1, ConfigValues.MILLIS),
-                values.propertyNonNegative("jvm.pause.info-threshold.ms", 1000, ConfigValues.MILLIS),
-                values.propertyNonNegative("jvm.pause.warn-threshold.ms", 10_000, ConfigValues.MILLIS));
-        return values.propertyFlag("jvm.pause.monitor", false) ? pauses : null;
+                values.number("jvm.pause.sleep.time.ms"),
+                values.number("jvm.pause.info-threshold.ms"),
+                values.number("jvm.pause.warn-threshold.ms"));
+        return values.flag("jvm.pause.monitor") ? pauses : null;
     }
 }

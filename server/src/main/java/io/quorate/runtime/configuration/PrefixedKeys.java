@@ -1,6 +1,5 @@
 package io.quorate.runtime.configuration;
 
-import io.quorate.runtime.configuration.ServerConfig.SnapshotCommands;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -100,9 +99,7 @@ record PrefixedKeys(Map<String, String> file, Properties system) {
                         : isOn(ENFORCED) || isOn(HARDENED);
             case "sasl.serverconfig" -> requires("sasl");
             case "metricsProvider.httpHost" -> !WILDCARD.matcher(value).matches();
-            case "maxCnxns" -> exceeds(value, 0);
-            case "admin.rateLimiterIntervalInMS" ->
-                exceeds(value, SnapshotCommands.USUAL.interval().toMillis());
+            case "maxCnxns", "admin.rateLimiterIntervalInMS" -> exceedsDefault(key, value);
             default -> false;
         };
     }
@@ -171,7 +168,8 @@ record PrefixedKeys(Map<String, String> file, Properties system) {
         return value.isEmpty() ? null : value;
     }
 
-    private static boolean exceeds(String value, long limit) {
+    private static boolean exceedsDefault(String key, String value) {
+        long limit = Long.parseLong(KnownKeys.declared(key).defaultValue());
         return ConfigValues.inRange(value, limit + 1, Long.MAX_VALUE) != null;
     }
 }

@@ -1,7 +1,5 @@
 package io.quorate.runtime.configuration;
 
-import static java.util.Objects.requireNonNullElse;
-
 import io.quorate.auth.SaslScheme;
 import io.quorate.runtime.configuration.ServerConfig.ClientSasl;
 import io.quorate.runtime.configuration.ServerConfig.PeerSasl;
@@ -19,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 /// its sections and define the rights of authenticated users.
 final class SaslSection {
     private static final String SECTION = "sasl.serverconfig";
-    private static final String DEFAULT_SECTION = "Server";
     private static final String RULES = "security.auth_to_local";
     private static final String SUPER = "super";
 
@@ -27,16 +24,14 @@ final class SaslSection {
 
     /// Returns null if the JAAS configuration has no section for clients, which disables SASL for them.
     static @Nullable ClientSasl ofClients(ConfigValues values) throws InvalidConfigException {
-        String named = values.property(SECTION);
-        String section = named == null ? DEFAULT_SECTION : named;
+        String section = values.text(SECTION);
         if (!hasSection(section, values)) {
-            if (named != null) {
-                throw InvalidConfigException.badValue(
-                        SECTION, named, "a section of the file that -Djava.security.auth.login.config names");
+            if (values.value(SECTION) != null) {
+                throw InvalidConfigException.badValue(SECTION, section);
             }
             return null;
         }
-        String superPassword = values.property("SASLAuthenticationProvider.superPassword");
+        String superPassword = values.value("SASLAuthenticationProvider.superPassword");
         return new ClientSasl(
                 section,
                 superPassword == null ? Map.of() : Map.of(SUPER, superPassword),
@@ -47,7 +42,7 @@ final class SaslSection {
     private static boolean hasSection(String section, ConfigValues values) throws InvalidConfigException {
         try {
             Mechanism mechanism = Login.mechanismOf(section);
-            if (mechanism == Mechanism.DIGEST_MD5 && values.propertyFlag("fips-mode", false)) {
+            if (mechanism == Mechanism.DIGEST_MD5 && values.flag("fips-mode")) {
                 throw new InvalidConfigException("fips-mode=true forbids DIGEST-MD5, but the section " + section
                         + " of the JAAS configuration uses it: expected Krb5LoginModule in that section");
             }
@@ -58,37 +53,35 @@ final class SaslSection {
     }
 
     private static PrincipalNames names(ConfigValues values) throws InvalidConfigException {
-        String rules = values.property(RULES, "DEFAULT");
+        String rules = values.text(RULES);
         try {
             return PrincipalNames.parse(
                     rules,
-                    !values.propertyFlag("kerberos.removeHostFromPrincipal", false),
-                    !values.propertyFlag("kerberos.removeRealmFromPrincipal", false));
+                    !values.flag("kerberos.removeHostFromPrincipal"),
+                    !values.flag("kerberos.removeRealmFromPrincipal"));
         } catch (IllegalArgumentException e) {
             throw new InvalidConfigException(RULES + ": " + e.getMessage());
         }
     }
 
-    private static Login.Renewal renewal(ConfigValues values) throws InvalidConfigException {
-        Login.Renewal defaults = Login.Renewal.USUAL;
-        long millis = values.propertyLong(
-                "kerberos.minReLoginTimeMs", defaults.leastPause().toMillis(), 1, "a number of milliseconds");
-        return new Login.Renewal(values.property("kinit", defaults.kinit()), Duration.ofMillis(millis));
+    static Login.Renewal renewal(ConfigValues values) throws InvalidConfigException {
+        long millis = values.longNumber("kerberos.minReLoginTimeMs");
+        return new Login.Renewal(values.text("kinit"), Duration.ofMillis(millis));
     }
 
     /// Returns the `sasl` scheme. Its settings must be the same on all servers of an ensemble.
-    static SaslScheme scheme(ConfigValues values) {
+    static SaslScheme scheme(ConfigValues values) throws InvalidConfigException {
         return new SaslScheme(
                 Set.copyOf(values.withPrefix("superUser").values()),
-                values.property("letAnySaslUserDoX", ""),
-                values.propertyFlag("allowSaslFailedClients", false));
+                values.text("letAnySaslUserDoX"),
+                values.flag("allowSaslFailedClients"));
     }
 
     /// Returns null if servers do not authenticate each other with SASL.
     static @Nullable PeerSasl ofPeers(ConfigValues values) throws InvalidConfigException {
-        boolean enabled = values.flag("quorum.auth.enableSasl", false);
-        boolean learner = values.flag("quorum.auth.learnerRequireSasl", false);
-        boolean server = values.flag("quorum.auth.serverRequireSasl", false);
+        boolean enabled = values.flag("quorum.auth.enableSasl");
+        boolean learner = values.flag("quorum.auth.learnerRequireSasl");
+        boolean server = values.flag("quorum.auth.serverRequireSasl");
         if (!enabled && (learner || server)) {
             throw new InvalidConfigException("quorum.auth.enableSasl is disabled, so cannot enable quorum.auth."
                     + (learner ? "learnerRequireSasl" : "serverRequireSasl"));
@@ -100,9 +93,8 @@ final class SaslSection {
         if (!enabled) {
             return null;
         }
-        String learnerSection =
-                requireNonNullElse(values.text("quorum.auth.learner.saslLoginContext"), "QuorumLearner");
-        String serverSection = requireNonNullElse(values.text("quorum.auth.server.saslLoginContext"), "QuorumServer");
+        String learnerSection = values.text("quorum.auth.learner.saslLoginContext");
+        String serverSection = values.text("quorum.auth.server.saslLoginContext");
         for (String section : learner ? List.of(learnerSection, serverSection) : List.of(serverSection)) {
             if (!hasSection(section, values)) {
                 throw new InvalidConfigException("quorum.auth.enableSasl=true requires a section " + section
@@ -113,7 +105,7 @@ final class SaslSection {
                 learner ? learnerSection : null,
                 serverSection,
                 server,
-                requireNonNullElse(values.text("quorum.auth.kerberos.servicePrincipal"), "zkquorum/localhost"),
+                values.text("quorum.auth.kerberos.servicePrincipal"),
                 renewal(values));
     }
 }

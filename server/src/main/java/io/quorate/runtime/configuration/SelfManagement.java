@@ -43,10 +43,10 @@ public record SelfManagement(
     }
 
     private static @Nullable String reconfiguringKey(ConfigValues values) {
-        return values.text(PERMANENT) != null
+        return values.value(PERMANENT) != null
                 ? PERMANENT
                 : Stream.of(JOIN_AS, ADVERTISED)
-                        .filter(key -> values.property(key) != null)
+                        .filter(key -> values.value(key) != null)
                         .findFirst()
                         .orElse(null);
     }
@@ -84,25 +84,25 @@ public record SelfManagement(
     /// @param self null if there is no `myid`
     static SelfManagement read(ConfigValues values, Map<String, String> entries, @Nullable ServerId self)
             throws InvalidConfigException {
-        boolean stopKeepsQuorum = values.flag(STOP, false);
+        boolean stopKeepsQuorum = values.flag(STOP);
         String key = reconfiguringKey(values);
         if (key == null) {
             return new SelfManagement(stopKeepsQuorum, Set.of(), null);
         }
         EnsembleConfig listed = DynamicFiles.listed(entries);
-        String text = values.text(PERMANENT);
+        String text = values.value(PERMANENT);
         Set<ServerId> permanent = text == null ? Set.of() : permanent(text, listed);
-        if (!values.flag("reconfigEnabled", false) || values.text("reconfigDirectory") == null) {
+        if (!values.flag("reconfigEnabled") || values.value("reconfigDirectory") == null) {
             throw new InvalidConfigException(key + " needs reconfigEnabled=true and a reconfigDirectory");
         }
-        Member own = temporary(self == null ? null : listed.member(self), permanent, values.property(JOIN_AS));
+        Member own = temporary(self == null ? null : listed.member(self), permanent, values.value(JOIN_AS));
         if (own != null && !own.hasClientAddress()) {
             throw new InvalidConfigException("server." + self + " is not in " + PERMANENT
                     + ", so its line needs a client port to join with, such as ;2181 at its end");
         }
-        String host = values.property(ADVERTISED);
+        String host = values.value(ADVERTISED);
         if (host != null && !host.matches("[\\w.-]+")) {
-            throw InvalidConfigException.badValue(ADVERTISED, host, "a host name without a port");
+            throw InvalidConfigException.badValue(ADVERTISED, host);
         }
         return new SelfManagement(stopKeepsQuorum, permanent, own, host);
     }
@@ -111,7 +111,7 @@ public record SelfManagement(
             throws InvalidConfigException {
         boolean votes = "participant".equals(joinAs) && !permanent.isEmpty();
         if (joinAs != null && !votes && !joinAs.equals("observer")) {
-            throw InvalidConfigException.badValue(JOIN_AS, joinAs, "observer, or participant with " + PERMANENT);
+            throw InvalidConfigException.badValue(JOIN_AS, joinAs);
         }
         if (own == null || (own.votes() ? permanent.isEmpty() || permanent.contains(own.server()) : joinAs == null)) {
             return null;
@@ -126,8 +126,7 @@ public record SelfManagement(
                 ? words.stream().map(Long::parseLong).map(ServerId::new).collect(Collectors.toSet())
                 : Set.of();
         if (ids.size() < MIN_PERMANENT || !listed.voterIds().containsAll(ids)) {
-            throw InvalidConfigException.badValue(
-                    PERMANENT, text, "the ids of two or more participants in this file, such as 1,2,3");
+            throw InvalidConfigException.badValue(PERMANENT, text);
         }
         return ids;
     }

@@ -10,39 +10,34 @@ import io.quorate.runtime.backpressure.ResponseMemoryLimit;
 /// sessions are global.
 record ServiceSection(ConfigValues values) {
     ServiceSettings read(boolean ensemble) throws InvalidConfigException {
-        boolean leaderServes = !values.propertyIs("no", "leaderServes", "yes");
+        boolean leaderServes = values.flag("leaderServes");
         NewSessions newSessions = newSessions();
         return new ServiceSettings(
                 !ensemble || leaderServes,
-                values.flag("linearizableReads", false),
-                values.propertyNumber(
-                        "watchHistoryBytes",
-                        ServiceSettings.USUAL_WATCH_HISTORY_BYTES,
-                        0,
-                        "a number of bytes, 0 to keep nothing"),
+                values.flag("linearizableReads"),
+                values.number("watchHistoryBytes"),
                 ensemble ? newSessions : standaloneSessions(newSessions),
-                ensemble && values.propertyFlag("readonlymode.enabled", false),
+                ensemble && values.flag("readonlymode.enabled"),
                 audit(),
                 reads(),
-                values.flag("earlyCommits", true));
+                values.flag("earlyCommits"));
     }
 
     /// ZooKeeper has these keys since 3.9.7, with defaults of 1000 reads and 64 MB; earlier releases have no
     /// limit. The defaults here are higher, because large replies need little memory in this server.
     private ReadSettings reads() throws InvalidConfigException {
         long heapBytes = Runtime.getRuntime().maxMemory();
-        long responseBytes = values.propertyLong(
-                "multiRead.maxResponseBytes", heapBytes / 4, Long.MIN_VALUE, "a number of bytes, 0 for no limit");
+        long responseBytes = values.longNumber("multiRead.maxResponseBytes", heapBytes / 4);
         return new ReadSettings(
-                values.propertyNumber("multiRead.maxOps", 0, Integer.MIN_VALUE, "a number of reads, 0 for no limit"),
+                values.number("multiRead.maxOps"),
                 responseBytes <= 0 ? Long.MAX_VALUE : responseBytes,
-                values.propertyNumber("jute.maxbuffer", ReadSettings.USUAL_REQUEST_BYTES, 1, "a number of bytes"),
+                (int) values.longNumber("jute.maxbuffer", ReadSettings.USUAL_REQUEST_BYTES, "a number of bytes"),
                 new ResponseMemoryLimit(heapBytes / 8));
     }
 
     private Audit audit() throws InvalidConfigException {
-        boolean reads = values.propertyFlag("audit.reads", false);
-        if (!values.propertyFlag("audit.enable", false)) {
+        boolean reads = values.flag("audit.reads");
+        if (!values.flag("audit.enable")) {
             if (reads) {
                 values.warn("audit.reads has no effect without audit.enable=true: there is no audit log.");
             }
@@ -52,8 +47,8 @@ record ServiceSection(ConfigValues values) {
     }
 
     private NewSessions newSessions() throws InvalidConfigException {
-        boolean local = values.flag("localSessionsEnabled", false);
-        boolean upgradable = values.flag("localSessionsUpgradingEnabled", false);
+        boolean local = values.flag("localSessionsEnabled");
+        boolean upgradable = values.flag("localSessionsUpgradingEnabled");
         if (upgradable && !local) {
             values.warn("localSessionsUpgradingEnabled has no effect without localSessionsEnabled=true: every session"
                     + " is global.");

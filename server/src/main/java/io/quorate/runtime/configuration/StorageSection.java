@@ -10,11 +10,8 @@ import java.util.Locale;
 /// Reads the keys of the txn log and of snapshots.
 record StorageSection(ConfigValues values, int maxFrameBytes) {
     private static final int MIN_RETAINED_SNAPSHOTS = 3;
-    private static final int MIN_SNAP_COUNT = 2;
-    private static final int DEFAULT_SNAP_SIZE_KIB = 4 << 20;
     private static final int MIN_EXTRA_BYTES = 1024;
     private static final int MAX_PLAUSIBLE_PREALLOCATION_KIB = 4 << 20;
-    private static final int MIN_RECENT_TXNS = 500;
 
     /// Records of this size can always be read: the limits may have been higher when the log was written.
     private static final int MIN_RECORD_BYTES = 2 * 1_048_575;
@@ -22,51 +19,40 @@ record StorageSection(ConfigValues values, int maxFrameBytes) {
     private static final int MAX_RECORD_BYTES = Integer.MAX_VALUE - (16 << 20);
 
     /// Whether this server computes and stores the digest of its tree.
-    static boolean digests(ConfigValues values) {
-        return values.propertyFlag("digest.enabled", true);
+    static boolean digests(ConfigValues values) throws InvalidConfigException {
+        return values.flag("digest.enabled");
     }
 
     Storage read() throws InvalidConfigException {
-        int retained = values.number("autopurge.snapRetainCount", 3, Integer.MIN_VALUE, "a number of snapshots");
+        int retained = values.number("autopurge.snapRetainCount");
         if (retained < MIN_RETAINED_SNAPSHOTS) {
             values.warn("autopurge.snapRetainCount=" + retained + " is less than 3; 3 snapshots are kept.");
         }
-        boolean sync = !values.propertyIs("no", "forceSync", "yes");
+        boolean sync = values.flag("forceSync");
         if (!sync) {
             values.warn("forceSync=no: acknowledged writes may be lost in a power failure.");
         }
         checkCloseSessionTxn();
         return new Storage(
-                snapshotLimits(),
+                new SnapshotLimits(values.number("snapCount"), values.number("snapSizeLimitInKb") * 1024L),
                 snapshotForm(),
                 preallocationBytes(),
-                sizeBytes("txnLogSizeLimitInKb", -1),
+                values.number("txnLogSizeLimitInKb") * 1024L,
                 sync,
-                values.propertyFlag("db.autocreate", true),
-                values.propertyFlag("snapshot.trust.empty", false),
-                values.propertyAtLeast(MIN_RECENT_TXNS, "commitLogCount", 500, "a number of txns"),
+                values.flag("db.autocreate"),
+                values.flag("snapshot.trust.empty"),
+                values.number("commitLogCount"),
                 Math.max(MIN_RECORD_BYTES, maxTxnBytes()),
                 maxTxnBytes(),
-                values.propertyNonNegative("fsync.warningthresholdms", 1000, "milliseconds, a whole number"),
+                values.number("fsync.warningthresholdms"),
                 Math.max(MIN_RETAINED_SNAPSHOTS, retained),
                 purgeInterval(),
                 DiskGuards.read(values));
     }
 
-    private SnapshotLimits snapshotLimits() throws InvalidConfigException {
-        return new SnapshotLimits(
-                values.propertyAtLeast(MIN_SNAP_COUNT, "snapCount", SnapshotLimits.USUAL_TXNS, "a number of txns"),
-                sizeBytes("snapSizeLimitInKb", DEFAULT_SNAP_SIZE_KIB));
-    }
-
-    /// @return 0 for no limit
-    private long sizeBytes(String key, int defaultKib) throws InvalidConfigException {
-        return values.propertyNonNegative(key, defaultKib, "KiB, 0 or less for no limit") * 1024L;
-    }
-
-    private long preallocationBytes() {
+    private long preallocationBytes() throws InvalidConfigException {
         String key = "preAllocSize";
-        int kib = values.propertyNonNegative(key, 65_536, "KiB");
+        int kib = values.number(key);
         if (kib > MAX_PLAUSIBLE_PREALLOCATION_KIB) {
             values.warn(key + "=" + kib + " means " + (kib >> 20)
                     + " GiB per log file: the unit is KiB, and the default is 65536.");
@@ -76,24 +62,23 @@ record StorageSection(ConfigValues values, int maxFrameBytes) {
 
     private SnapshotForm snapshotForm() throws InvalidConfigException {
         String key = "snapshot.compression.method";
-        String method = values.property(key, "");
+        String method = values.text(key);
         SnapshotForm.Compression compression = switch (method.toLowerCase(Locale.ROOT)) {
             case "" -> SnapshotForm.Compression.NONE;
             case "gz" -> SnapshotForm.Compression.GZIP;
             case "snappy" -> SnapshotForm.Compression.SNAPPY;
             default -> {
-                values.warn(ConfigValues.invalidValue(key, method, "gz, snappy or an empty value")
-                        + ". Snapshots are not compressed.");
+                values.warn(ConfigValues.invalidValue(key, method) + ". Snapshots are not compressed.");
                 yield SnapshotForm.Compression.NONE;
             }
         };
-        boolean lastZxid = values.propertyFlag("serializeLastProcessedZxid.enabled", true);
+        boolean lastZxid = values.flag("serializeLastProcessedZxid.enabled");
         return new SnapshotForm(compression, new Sections(digests(values), lastZxid));
     }
 
     /// Servers with different values of this key cannot read each other's closeSession txns.
     private void checkCloseSessionTxn() throws InvalidConfigException {
-        if (!values.propertyFlag("closeSessionTxn.enabled", true)) {
+        if (!values.flag("closeSessionTxn.enabled")) {
             throw new InvalidConfigException("closeSessionTxn.enabled=false cannot be used: this server always lists"
                     + " the ephemeral znodes in a closeSession txn, and all servers of an ensemble must use the same"
                     + " format; remove the key on all servers first");
@@ -103,15 +88,15 @@ record StorageSection(ConfigValues values, int maxFrameBytes) {
     /// The largest txn that any server with these settings can read, including ZooKeeper. A larger txn would
     /// stop all such servers. A txn can be larger than its request.
     private int maxTxnBytes() throws InvalidConfigException {
-        int extra = values.propertyAtLeast(0, "jute.maxbuffer.extrasize", maxFrameBytes, "a number of bytes");
-        return (int) Math.min((long) maxFrameBytes + Math.max(MIN_EXTRA_BYTES, extra), MAX_RECORD_BYTES);
+        long extra = values.longNumber("jute.maxbuffer.extrasize", maxFrameBytes);
+        return (int) Math.min(maxFrameBytes + Math.max(MIN_EXTRA_BYTES, extra), MAX_RECORD_BYTES);
     }
 
     /// The value is in hours, unless it ends with a unit: ms, s, m, h or d.
     private Duration purgeInterval() throws InvalidConfigException {
         String key = "autopurge.purgeInterval";
         String text = values.text(key);
-        if (text == null || text.matches("-\\d{1,9}")) {
+        if (text.matches("-\\d{1,9}")) {
             return Duration.ZERO;
         }
         int digits = (int) text.chars().takeWhile(Character::isDigit).count();
@@ -133,7 +118,6 @@ record StorageSection(ConfigValues values, int maxFrameBytes) {
         } catch (NumberFormatException | ArithmeticException e) {
             // Reported below.
         }
-        throw InvalidConfigException.badValue(
-                key, text, "hours, 0 for never, or a number followed by ms, s, m, h or d");
+        throw InvalidConfigException.badValue(key, text);
     }
 }

@@ -25,11 +25,11 @@ record TlsSection(ConfigValues values, String prefix) {
 
     /// Returns null if clients cannot use TLS, not even after a reconfiguration.
     static @Nullable ClientTls ofClients(ConfigValues values, ClientAddress secure) throws InvalidConfigException {
-        boolean unified = values.propertyFlag("client.portUnification", false);
+        boolean unified = values.flag("client.portUnification");
         if (unified) {
             return ofClients(values, secure, true, "client.portUnification=true");
         }
-        if (values.text("secureClientPort") != null) {
+        if (values.value("secureClientPort") != null) {
             return ofClients(values, secure, false, "secureClientPort=" + secure.port());
         }
         if (secure.port() < 0 && !reconfigCanOpenTlsPort(values)) {
@@ -46,24 +46,24 @@ record TlsSection(ConfigValues values, String prefix) {
 
     /// Whether a reconfiguration can open a TLS client port.
     static boolean reconfigCanOpenTlsPort(ConfigValues values) throws InvalidConfigException {
-        return values.flag("reconfigEnabled", false) && values.property("ssl.keyStore.location") != null;
+        return values.flag("reconfigEnabled") && values.value("ssl.keyStore.location") != null;
     }
 
     private static ClientTls ofClients(ConfigValues values, ClientAddress secure, boolean unified, String requiredBy)
             throws InvalidConfigException {
         TlsSection section = new TlsSection(values, "ssl.");
         TlsSettings settings = section.read(requiredBy, section.file("server.trustStore"), null);
-        String scheme = values.property("ssl.authProvider", CertificateScheme.NAME);
+        String scheme = values.text("ssl.authProvider");
         if (!scheme.equals(CertificateScheme.NAME)) {
-            throw InvalidConfigException.badValue("ssl.authProvider", scheme, CertificateScheme.NAME);
+            throw InvalidConfigException.badValue("ssl.authProvider", scheme);
         }
         return new ClientTls(settings, unified, secure.host(), secure.port());
     }
 
     /// Returns null if servers do not use TLS with each other.
     static @Nullable PeerTls ofPeers(ConfigValues values) throws InvalidConfigException {
-        boolean encrypted = values.flag("sslQuorum", false);
-        boolean unified = values.flag("portUnification", false);
+        boolean encrypted = values.flag("sslQuorum");
+        boolean unified = values.flag("portUnification");
         if (!encrypted && !unified) {
             return null;
         }
@@ -77,13 +77,13 @@ record TlsSection(ConfigValues values, String prefix) {
     /// Returns null for plain HTTP. As in ZooKeeper, the admin server uses the `ssl.quorum.*` stores. Client
     /// certificates are off by default, because browsers and monitoring systems seldom have one.
     static @Nullable AdminTls ofAdmin(ConfigValues values) throws InvalidConfigException {
-        boolean encrypted = values.propertyFlag("admin.forceHttps", false);
-        if (!encrypted && !values.propertyFlag("admin.portUnification", false)) {
+        boolean encrypted = values.flag("admin.forceHttps");
+        if (!encrypted && !values.flag("admin.portUnification")) {
             return null;
         }
         String requiredBy = encrypted ? "admin.forceHttps=true" : "admin.portUnification=true";
         TlsSettings settings = new TlsSection(values, "ssl.quorum.").read(requiredBy, null, null);
-        boolean clientAuth = values.propertyFlag("admin.needClientAuth", false);
+        boolean clientAuth = values.flag("admin.needClientAuth");
         return new AdminTls(settings.with(clientAuth ? TlsSettings.Proof.NEED : TlsSettings.Proof.NONE), !encrypted);
     }
 
@@ -95,8 +95,8 @@ record TlsSection(ConfigValues values, String prefix) {
         String prefix = "metricsProvider.ssl.";
         String requiredBy = "metricsProvider.httpsPort=" + port;
         TlsSettings settings = new TlsSection(values, prefix).read(requiredBy, null, null);
-        boolean need = values.propertyFlag(prefix + "need.client.auth", true);
-        boolean want = values.propertyFlag(prefix + "want.client.auth", true);
+        boolean need = values.flag(prefix + "need.client.auth");
+        boolean want = values.flag(prefix + "want.client.auth");
         if (need && settings.accepting().trusted() == null) {
             throw new InvalidConfigException(requiredBy + " requires client certificates: expected " + prefix
                     + "trustStore.location to name a file with their CAs, or " + prefix
@@ -115,7 +115,7 @@ record TlsSection(ConfigValues values, String prefix) {
             throw new InvalidConfigException(requiredBy + " requires TLS: expected " + prefix
                     + "keyStore.location to name the file with this server's certificate and key");
         }
-        if (values.property(prefix + "context.supplier.class") != null) {
+        if (values.value(prefix + "context.supplier.class") != null) {
             // This key affects security, so it must not be ignored.
             throw new InvalidConfigException(prefix + "context.supplier.class=... requires a class for Apache"
                     + " ZooKeeper, which is not supported yet; remove the key to start the server");
@@ -127,16 +127,16 @@ record TlsSection(ConfigValues values, String prefix) {
                 clientAuth(),
                 protocols(),
                 list("ciphersuites"),
-                new TlsSettings.Names(flag("hostnameVerification", true), flag("clientHostnameVerification", false)),
-                new TlsSettings.Revocation(flag("crl", false), flag("ocsp", false)));
+                new TlsSettings.Names(flag("hostnameVerification"), flag("clientHostnameVerification")),
+                new TlsSettings.Revocation(flag("crl"), flag("ocsp")));
     }
 
-    private boolean flag(String key, boolean defaultValue) {
-        return values.propertyFlag(prefix + key, defaultValue);
+    private boolean flag(String key) throws InvalidConfigException {
+        return values.flag(prefix + key);
     }
 
     private List<String> list(String key) {
-        return ConfigValues.commaSeparated(values.property(prefix + key, ""));
+        return ConfigValues.commaSeparated(values.text(prefix + key));
     }
 
     private List<String> protocols() throws InvalidConfigException {
@@ -174,23 +174,23 @@ record TlsSection(ConfigValues values, String prefix) {
 
     private TlsSettings.Proof clientAuth() throws InvalidConfigException {
         String key = prefix + "clientAuth";
-        String value = values.property(key, "need");
+        String value = values.text(key);
         return switch (value.toLowerCase(Locale.ROOT)) {
             case "none" -> TlsSettings.Proof.NONE;
             case "want" -> TlsSettings.Proof.WANT;
             case "need" -> TlsSettings.Proof.NEED;
-            default -> throw InvalidConfigException.badValue(key, value, "none, want or need");
+            default -> throw InvalidConfigException.badValue(key, value);
         };
     }
 
     private @Nullable KeyFile file(String store) throws InvalidConfigException {
         String key = prefix + store + ".location";
-        String location = values.property(key);
+        String location = values.value(key);
         if (location == null) {
             warnAboutMissingLocation(store);
             return null;
         }
-        String passwordPath = values.property(prefix + store + ".passwordPath");
+        String passwordPath = values.value(prefix + store + ".passwordPath");
         return new KeyFile(
                 Path.of(location),
                 storeFormat(store, location),
@@ -200,7 +200,7 @@ record TlsSection(ConfigValues values, String prefix) {
 
     private void warnAboutMissingLocation(String store) {
         for (String rest : List.of("password", "passwordPath", "type")) {
-            if (values.property(prefix + store + "." + rest) != null) {
+            if (values.value(prefix + store + "." + rest) != null) {
                 values.warn(
                         ConfigWarningKind.HARMLESS,
                         prefix + store + "." + rest + " without " + prefix + store + ".location has no effect.");
@@ -210,7 +210,7 @@ record TlsSection(ConfigValues values, String prefix) {
 
     private KeyFile.Form storeFormat(String store, String location) throws InvalidConfigException {
         String key = prefix + store + ".type";
-        String type = values.property(key);
+        String type = values.value(key);
         String word = type == null ? location.substring(location.lastIndexOf('.') + 1) : type;
         KeyFile.Form storeFormat = KeyFile.Form.named(word);
         if (storeFormat == null) {
@@ -219,7 +219,7 @@ record TlsSection(ConfigValues values, String prefix) {
                             prefix + store + ".location",
                             location,
                             "a name that ends with .jks, .p12, .pem or .bcfks, or " + key + " to set the format")
-                    : InvalidConfigException.badValue(key, type, "JKS, PKCS12, PEM or BCFKS");
+                    : InvalidConfigException.badValue(key, type);
         }
         return storeFormat;
     }
@@ -227,9 +227,9 @@ record TlsSection(ConfigValues values, String prefix) {
     /// Prefers `passwordPath` to `password`, because many people can read the configuration file.
     private @Nullable String password(String store) throws InvalidConfigException {
         String key = prefix + store + ".passwordPath";
-        String path = values.property(key);
+        String path = values.value(key);
         if (path == null) {
-            return values.property(prefix + store + ".password");
+            return values.value(prefix + store + ".password");
         }
         try {
             String text = Files.readString(Path.of(path));

@@ -29,7 +29,7 @@ record UnitCheck(ConfigValues values) {
     }
 
     private void checkSessionTimeout(String key, int millis, int tick, String consequence) {
-        String text = values.text(key);
+        String text = values.value(key);
         // Operators write 0 for no limit and negative numbers for the default: neither is a unit mistake.
         if (text != null && !text.startsWith("-") && !text.equals("0") && millis < MIN_PLAUSIBLE_SESSION_MILLIS) {
             values.warn(key + "=" + text + " is in milliseconds, so " + consequence + ": if you meant ticks, write "
@@ -47,7 +47,7 @@ record UnitCheck(ConfigValues values) {
 
     void check(String purgeKey, Duration purgeInterval) {
         if (purgeInterval.compareTo(MAX_PLAUSIBLE_PURGE_INTERVAL) > 0) {
-            values.warn(purgeKey + "=" + values.text(purgeKey) + " is in hours, which is "
+            values.warn(purgeKey + "=" + values.value(purgeKey) + " is in hours, which is "
                     + purgeInterval.toDays() / 365 + " years: for seconds or milliseconds, append s or ms.");
         }
     }

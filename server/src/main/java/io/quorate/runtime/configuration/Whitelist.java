@@ -18,11 +18,11 @@ public final class Whitelist {
     /// Returns the listed words plus those that are always allowed.
     static Set<String> read(ConfigValues values) {
         Set<String> words = new LinkedHashSet<>(Set.of("srvr"));
-        if (Boolean.parseBoolean(values.property("readonlymode.enabled", "false"))) {
+        if (Boolean.parseBoolean(values.text("readonlymode.enabled"))) {
             // Read-only clients send `isro` to find a server that accepts writes, also to standalone servers.
             words.add("isro");
         }
-        String value = values.property(KEY, "");
+        String value = values.text(KEY);
         Set<String> listed = words(value);
         if (!listed.equals(split(value))) {
             values.warn(KEY + "=" + value + " is read as " + (listed.isEmpty() ? "nothing" : String.join(",", listed))

@@ -24,8 +24,8 @@ final class ZnodesSection {
     private ZnodesSection() {}
 
     static Znodes read(ConfigValues values, ServerId self) throws InvalidConfigException {
-        boolean extended = values.propertyFlag("extendedTypesEnabled", false);
-        boolean emulated = values.propertyFlag("emulate353TTLNodes", false);
+        boolean extended = values.flag("extendedTypesEnabled");
+        boolean emulated = values.flag("emulate353TTLNodes");
         if (extended) {
             checkId(self, "extendedTypesEnabled", MAX_ID_WITH_TTLS);
         }
@@ -37,36 +37,26 @@ final class ZnodesSection {
         return new Znodes(
                 new WriteSettings(
                         extended,
-                        values.propertyFlag("enforceQuota", false),
-                        values.flag("extensionOperations", false),
+                        values.flag("enforceQuota"),
+                        values.flag("extensionOperations"),
                         StorageSection.digests(values)),
                 cleaner(values),
                 extended && emulated ? TtlForms.MARKED_OR_NEGATIVE : TtlForms.MARKED,
                 memoryLimitBytes(values));
     }
 
-    private static CleanerSettings cleaner(ConfigValues values) {
-        CleanerSettings defaults = CleanerSettings.DEFAULT;
-        int intervalMillis =
-                values.propertyNumber(CHECK_INTERVAL, defaults.checkIntervalMillis(), 1, "milliseconds, at least 1");
-        int perMinute =
-                values.propertyNumber(MAX_PER_MINUTE, defaults.maxPerMinute(), 1, "a number of znodes, at least 1");
-        long neverUsedMillis = values.propertyLong(
-                "znode.container.maxNeverUsedIntervalMs",
-                defaults.maxNeverUsedMillis(),
-                Long.MIN_VALUE,
-                "milliseconds, or 0 for no limit");
+    private static CleanerSettings cleaner(ConfigValues values) throws InvalidConfigException {
+        int intervalMillis = values.number(CHECK_INTERVAL);
+        int perMinute = values.number(MAX_PER_MINUTE);
+        long neverUsedMillis = values.longNumber("znode.container.maxNeverUsedIntervalMs");
         Backlog backlog =
                 isSet(values, CHECK_INTERVAL) ? Backlog.DEFAULT.withIntervalMillis(intervalMillis) : Backlog.DEFAULT;
         return new CleanerSettings(
-                intervalMillis,
-                perMinute,
-                Math.max(0, neverUsedMillis),
-                isSet(values, MAX_PER_MINUTE) ? null : backlog);
+                intervalMillis, perMinute, neverUsedMillis, isSet(values, MAX_PER_MINUTE) ? null : backlog);
     }
 
     private static boolean isSet(ConfigValues values, String key) {
-        return ConfigValues.inRange(values.property(key, ""), 1, Integer.MAX_VALUE) != null;
+        return values.value(key) != null && ConfigValues.inRange(values.text(key), 1, Integer.MAX_VALUE) != null;
     }
 
     static long defaultMemoryLimitBytes() {
@@ -76,14 +66,13 @@ final class ZnodesSection {
     /// A small number was probably meant as megabytes, and would stop the writes of the whole ensemble.
     private static long memoryLimitBytes(ConfigValues values) throws InvalidConfigException {
         String key = "memoryLimitBytes";
-        String value = values.property(key);
+        String value = values.value(key);
         if (value == null) {
             return defaultMemoryLimitBytes();
         }
         long bytes = value.matches("\\d{1,18}") ? Long.parseLong(value) : -1;
         if (bytes != 0 && bytes < MIN_MEMORY_LIMIT_BYTES) {
-            throw InvalidConfigException.badValue(
-                    key, value, "a number of bytes, at least " + MIN_MEMORY_LIMIT_BYTES + ", or 0 for no limit");
+            throw InvalidConfigException.badValue(key, value);
         }
         return bytes;
     }

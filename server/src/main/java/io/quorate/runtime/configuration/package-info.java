@@ -4,8 +4,9 @@
 /// ({@link io.quorate.runtime.configuration.ServerConfig#warnings()}) or prevents the start
 /// ({@link io.quorate.runtime.configuration.InvalidConfigException}). A security setting is never ignored silently.
 ///
-/// There are two kinds of keys. ZooKeeper's own settings are checked strictly. All other keys are system
-/// properties without their prefix: the file overrides `-D`, and any value but `true` is false.
+/// The resource `keys.txt` declares each key. The sections read keys by name, and check how they combine.
+/// ZooKeeper's own settings are checked strictly. Most other keys are system properties without their prefix: the
+/// file overrides `-D`, and any value but `true` is false.
 @NullMarked
 package io.quorate.runtime.configuration;
 

@@ -1,36 +1,46 @@
 package io.quorate.runtime.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.model.ServerId;
+import io.quorate.operation.ReadSettings;
 import io.quorate.reference.ReferencePage;
+import io.quorate.replica.CleanerSettings;
+import io.quorate.replica.FailoverSettings;
+import io.quorate.replica.ObserverSettings;
+import io.quorate.replica.PeerLimits;
+import io.quorate.replica.ServiceSettings;
+import io.quorate.replica.SnapshotLimits;
+import io.quorate.runtime.configuration.Key.Trait;
+import io.quorate.sasl.Login;
+import io.quorate.transport.clients.TransportSettings;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.assertj.core.api.recursive.comparison.RecursiveComparator;
-import org.assertj.core.api.recursive.comparison.RecursiveComparisonConfiguration;
+import java.util.TreeMap;
+import javax.security.auth.login.Configuration;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/// `docs/keys.md` has every key that the server knows, with its real default.
+/// `keys.txt` agrees with the code that reads the keys, and gives the tables of `docs/keys.md`.
 final class KeyReferenceTest {
-    /// Enables the features whose keys are otherwise not read. The files need not exist.
-    private static final String BASE = """
-            dataDir=/data
+    private static final String JAAS = "java.security.auth.login.config";
+
+    /// Enables the features whose keys are otherwise not read. The key stores need not exist.
+    private static final String ALL_FEATURES = """
             initLimit=10
             syncLimit=5
             server.1=h:1:2
             server.2=h:3:4
             server.3=h:5:6
-            clientPort=2181
             secureClientPort=2281
             ssl.keyStore.location=/keys.pem
             sslQuorum=true
@@ -40,97 +50,114 @@ final class KeyReferenceTest {
             metricsProvider.httpsPort=7001
             metricsProvider.ssl.keyStore.location=/keys.pem
             metricsProvider.ssl.trustStore.location=/keys.pem
-            metricsProvider.ssl.need.client.auth=false
-            pathStats.enabled=true
-            jvm.pause.monitor=true
-            audit.enable=true
-            localSessionsEnabled=true
-            extendedTypesEnabled=true
-            connection_throttle_tokens=10
-            connection_throttle_weight_enabled=true
+            quorum.auth.enableSasl=true
+            quorum.auth.server.saslLoginContext=Server
             """;
 
-    /// These keys are read only if the JVM has a JAAS configuration, so their defaults are not checked.
-    private static final Pattern NEEDS_JAAS = Pattern.compile(
-            "sasl\\..*|kerberos\\..*|kinit|fips-mode|security\\..*|allowSasl.*|quorum\\.auth\\.\\w+\\..*");
-
-    private static final RecursiveComparator COMPARATOR =
-            new RecursiveComparator(RecursiveComparisonConfiguration.builder()
-                    .withIgnoredFields("warnings")
-                    .build());
-
     @Test
-    void pageHasEveryKey() throws IOException {
-        Set<String> implemented = new HashSet<>(KnownKeys.with(KnownKeys.Trait.IMPLEMENTED));
-        KnownKeys.IMPLEMENTED_PREFIXES.forEach(prefix -> implemented.add(prefix + "NAME"));
-        implemented.removeIf(key -> key.matches(".*Store\\.(type|password|passwordPath)"));
-        implemented.addAll(List.of("STORE.type", "STORE.password", "STORE.passwordPath"));
-        implemented.addAll(List.of("server.N", "group.N", "weight.N"));
+    void pageHasTheDeclarations() throws IOException {
+        List<List<Key>> rows = new ArrayList<>();
+        for (Key key : KnownKeys.DECLARATIONS) {
+            if (key.is(Trait.IMPLEMENTED) || key.is(Trait.WITHOUT_EFFECT)) {
+                if (!key.meaning().isEmpty()) {
+                    rows.add(new ArrayList<>());
+                }
+                rows.getLast().add(key);
+            }
+        }
+        Map<String, List<List<String>>> tables = new HashMap<>();
+        for (List<Key> row : rows) {
+            tables.computeIfAbsent(row.getFirst().section(), _ -> new ArrayList<>())
+                    .add(cells(row));
+        }
 
         ReferencePage page = new ReferencePage("keys.md");
-        page.updateTables("key", withoutCells(implemented));
-        page.updateTables("ignored key", withoutCells(KnownKeys.with(KnownKeys.Trait.WITHOUT_EFFECT)));
-        page.updateLastParagraph(KnownKeys.with(KnownKeys.Trait.NOT_YET_SUPPORTED));
+        tables.forEach(page::replaceRows);
+        page.updateLastParagraph(KnownKeys.with(Trait.NOT_YET_SUPPORTED));
         page.verify();
     }
 
-    @Test
-    void pageMarksTheKeysThatNeedNoRestart() throws IOException {
-        for (List<String> row : new ReferencePage("keys.md").rows("key")) {
-            for (String key : ReferencePage.names(row.getFirst())) {
-                assertThat(row.getLast().contains("↻"))
-                        .as(key)
-                        .isEqualTo(KnownKeys.is(KnownKeys.Trait.RELOADABLE, key));
-                assertThat(row.getLast().contains("↻ auto"))
-                        .as(key)
-                        .isEqualTo(KnownKeys.is(KnownKeys.Trait.WATCHED, key));
-            }
-        }
+    private static List<String> cells(List<Key> row) {
+        Key first = row.getFirst();
+        assertThat(row).as("keys of one row").allMatch(key -> mark(key).equals(mark(first)));
+        String names = ReferencePage.quoted(row.stream().map(Key::name).toList());
+        return first.is(Trait.WITHOUT_EFFECT)
+                ? List.of(names, first.meaning())
+                : List.of(names, defaults(row), first.meaning() + mark(first));
     }
 
-    /// Checks each default that is a value in backticks: setting the key to it must equal omitting the key.
-    @Test
-    void documentedDefaultsAreTheRealOnes() throws IOException {
-        List<String> wrong = new ArrayList<>();
-        for (List<String> row : new ReferencePage("keys.md").rows("key")) {
-            if (!row.get(1).matches("`[^`]+`(, `[^`]+`)*")) {
-                continue;
-            }
-            List<String> values = ReferencePage.names(row.get(1));
-            List<String> keys = ReferencePage.names(row.getFirst());
-            for (String key : keys) {
-                String value = values.get(values.size() == 1 ? 0 : keys.indexOf(key));
-                if (NEEDS_JAAS.matcher(key).matches()) {
-                    continue;
-                }
-                if (!equalsOmitting(key, value)) {
-                    wrong.add(key + "=" + value + " is not the default");
-                } else if (Stream.of("700", "true", "false", "yes", "no", "1", "TLSv1.2")
-                        .allMatch(other -> equalsOmitting(key, other))) {
-                    wrong.add(key + " has no effect: enable its feature in BASE");
-                }
-            }
+    private static String defaults(List<Key> row) {
+        String first = row.getFirst().declaredDefault();
+        if (first.endsWith(")")) {
+            return first.substring(first.indexOf('(') + 1, first.length() - 1);
         }
-        assertThat(wrong).as("wrong defaults in docs/keys.md").isEmpty();
+        List<String> values = row.stream().map(Key::defaultValue).toList();
+        String shown = ReferencePage.quoted(Set.copyOf(values).size() == 1 ? List.of(first) : values);
+        return shown.replace("``", "-");
     }
 
-    private static boolean equalsOmitting(String key, String value) {
+    private static String mark(Key key) {
+        return (key.is(Trait.RELOADABLE) ? " ↻" : "") + (key.is(Trait.WATCHED) ? " auto" : "");
+    }
+
+    @Test
+    void undeclaredKeyCannotBeRead() {
+        assertThatThrownBy(() -> TestConfigs.values("snapCounts=1").number("snapCounts"))
+                .hasMessage("snapCounts is not declared in keys.txt");
+    }
+
+    /// Records which entries the reader looks up. `superUser` is also a prefix, and is found by a search.
+    @Test
+    void everyKeyIsDeclaredOnceAndIsReadWithAValidDefault(@TempDir Path directory) throws Exception {
+        Set<String> read = new HashSet<>(Set.of("superUser"));
+        TreeMap<String, String> entries = new TreeMap<>(ConfigText.parse(ALL_FEATURES).entries()) {
+            @Override
+            public @Nullable String get(Object key) {
+                read.add(key.toString());
+                return super.get(key);
+            }
+        };
+        for (String key : KnownKeys.with(Trait.IMPLEMENTED)) {
+            if (!KnownKeys.declared(key).defaultValue().isEmpty()) {
+                entries.putIfAbsent(key, KnownKeys.declared(key).defaultValue());
+            }
+        }
+        Files.writeString(directory.resolve("myid"), "1");
+        entries.put("dataDir", directory.toString());
+        Path jaas = Files.writeString(directory.resolve("jaas"), "Server { DigestLoginModule required; };");
+        System.setProperty(JAAS, jaas.toString());
         try {
-            Map<String, String> entries = new HashMap<>(ConfigText.parse(BASE).entries());
-            entries.remove(key);
-            ServerConfig omitted = read(entries);
-            entries.put(key, value);
-            return COMPARATOR.compare(omitted, read(entries)) == 0;
-        } catch (InvalidConfigException e) {
-            return false;
+            Configuration.setConfiguration(null);
+            ServerConfig config = ConfigReader.read(entries, directory.resolve("zoo.cfg"), new Properties());
+            assertThat(config.warnings()).as("warnings about defaults").isEmpty();
+        } finally {
+            System.clearProperty(JAAS);
+            Configuration.setConfiguration(null);
         }
+
+        assertThat(KnownKeys.DECLARATIONS).extracting(Key::name).doesNotHaveDuplicates();
+        assertThat(KnownKeys.with(Trait.IMPLEMENTED))
+                .filteredOn(key -> KnownKeys.declared(key).type() != Key.Type.ANY)
+                .isSubsetOf(read);
     }
 
-    private static ServerConfig read(Map<String, String> entries) throws InvalidConfigException {
-        return ConfigReader.of(new ServerId(1), entries, new Properties());
-    }
+    /// The simulation and programs that embed a server take their defaults from these constants.
+    @Test
+    void constantsAreTheDeclaredDefaults() throws InvalidConfigException {
+        ServerConfig config = TestConfigs.standalone();
+        ServiceSettings service = config.membership().service();
 
-    private static Map<String, List<String>> withoutCells(Collection<String> keys) {
-        return keys.stream().collect(Collectors.toMap(key -> key, _ -> List.of()));
+        assertThat(config.failover()).isEqualTo(FailoverSettings.DEFAULT);
+        assertThat(config.peers().limits()).isEqualTo(PeerLimits.DEFAULT);
+        assertThat(config.membership().settings().observers()).isEqualTo(ObserverSettings.DEFAULT);
+        assertThat(config.znodes().cleaner()).isEqualTo(CleanerSettings.DEFAULT);
+        assertThat(config.storage().guards()).isEqualTo(DiskGuards.DEFAULT);
+        assertThat(config.storage().snapshotLimits().txns()).isEqualTo(SnapshotLimits.USUAL_TXNS);
+        assertThat(config.monitoring().warnings()).isEqualTo(AgeWarnings.DEFAULT);
+        assertThat(config.admin().snapshots()).isEqualTo(ServerConfig.SnapshotCommands.USUAL);
+        assertThat(config.clients().outstandingLimit()).isEqualTo(TransportSettings.DEFAULT_OUTSTANDING);
+        assertThat(config.clients().maxFrameBytes()).isEqualTo(ReadSettings.USUAL_REQUEST_BYTES);
+        assertThat(service.watchHistoryBytes()).isEqualTo(ServiceSettings.USUAL_WATCH_HISTORY_BYTES);
+        assertThat(SaslSection.renewal(TestConfigs.values())).isEqualTo(Login.Renewal.USUAL);
     }
 }

@@ -58,7 +58,7 @@ final class PrefixedKeysTest {
     @Test
     void onlyTheListedKeysTakeEffectOnTheirOwn() {
         List<String> effective = new ArrayList<>();
-        for (String key : new TreeSet<>(KnownKeys.with(KnownKeys.Trait.IMPLEMENTED))) {
+        for (String key : new TreeSet<>(KnownKeys.with(Key.Trait.IMPLEMENTED))) {
             List<String> values =
                     List.of("true", "false", "yes", "no", "need", "0", "7", "900000", "127.0.0.1", "TLSv1.3");
             List<String> taken = values.stream()

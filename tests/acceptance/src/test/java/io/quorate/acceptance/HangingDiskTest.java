@@ -22,7 +22,14 @@ import org.junit.jupiter.api.Test;
 
 /// A disk whose fsync never returns. Its server reports that, serves while it can, and recovers when the disk does.
 final class HangingDiskTest extends OnTestbed {
-    private static final Map<String, String> SETTINGS = Map.of("syncLimit", "2", "admin.enableServer", "true");
+    /// A disk is reported after `syncLimit`, 6 s. That limit also ends a silent link, so it must outlast a stall of the
+    /// machine, and so must the leader's timeout.
+    private static final Map<String, String> SETTINGS = Map.of(
+            "tickTime", "1000",
+            "initLimit", "20",
+            "syncLimit", "6",
+            "leaderTimeoutMillis", "5000",
+            "admin.enableServer", "true");
 
     @Test
     void aLeaderWhoseDiskHangsServesUntilItIsFarBehind() throws Exception {
@@ -101,10 +108,6 @@ final class HangingDiskTest extends OnTestbed {
     void aFollowerAndAnObserverWhoseDisksHangAnswerAndThenReportIt() throws Exception {
         Ensemble ensemble =
                 testbed.ensemble(new Ensemble.Plan(Collections.nCopies(4, Flavor.underTest()), 4, Set.of(4)), SETTINGS);
-        for (Member member : ensemble.members()) {
-            // The quorum has no spare voter, so a short stall of the machine would end the epoch.
-            member.configure("leaderTimeoutMillis=0");
-        }
         List<Member> learners = List.of(ensemble.member(2), ensemble.member(4));
         List<HangingDisk> disks =
                 learners.stream().map(HangingDisk::new).map(testbed::closing).toList();
@@ -133,7 +136,8 @@ final class HangingDiskTest extends OnTestbed {
 
     @Test
     void aStandaloneServerReportsThatItsDiskHangsAndKeepsItsOtherClients() throws Exception {
-        Ensemble ensemble = testbed.ensemble(1, SETTINGS);
+        // It has no link that a short limit could end.
+        Ensemble ensemble = testbed.ensemble(1, Map.of("syncLimit", "1", "admin.enableServer", "true"));
         Member server = ensemble.member(1);
         HangingDisk disk = testbed.closing(new HangingDisk(server));
         ensemble.start();
@@ -146,9 +150,6 @@ final class HangingDiskTest extends OnTestbed {
         awaitReport(server);
         assertThat(server.ask("ruok")).isEqualTo("imok");
         assertThat(reader.zk().getData("/value", false, null)).containsExactly(1);
-        Eventually.passes(
-                "the log reports it",
-                () -> assertThat(server.logAfter(0)).contains("The disk has not completed a write"));
 
         disk.resume();
         awaitRecovery(server);
@@ -159,7 +160,8 @@ final class HangingDiskTest extends OnTestbed {
     }
 
     private static void awaitReport(Member server) throws Exception {
-        server.awaitAdminServer();
+        Eventually.holds(
+                "the log reports the disk", () -> server.logAfter(0).contains("The disk has not completed a write"));
         Eventually.holds(
                 "/ready fails", () -> Http.get(server.adminPort(), "/ready").statusCode() == 503);
         Eventually.passes("/health reports the disk", () -> {

@@ -7,33 +7,50 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.RawSession;
-import io.quorate.acceptance.harness.SharedEnsemble;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.StockClient.Events;
+import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.TcpProxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// A session across the servers of an ensemble: its timeout, its pings and its watches. The package `clients` tests
 /// the rest of the client's API.
-@ExtendWith(SharedEnsemble.class)
 final class JavaClientSessionsTest extends OnTestbed {
+    @RegisterExtension
+    static final Testbed shared = new Testbed();
+
+    /// The shortest session timeout. It outlasts a stall of the machine.
     private static final int SHORT_MILLIS = 6_000;
 
-    private final Ensemble ensemble;
-    private final StockClient actor;
+    /// A stall of the machine causes no election. With short ticks, the leader learns of a client's ping soon.
+    private static final Map<String, String> SETTINGS = Map.of(
+            "minSessionTimeout", Integer.toString(SHORT_MILLIS),
+            "leaderTimeoutMillis", "8000",
+            "tickTime", "500",
+            "initLimit", "40",
+            "syncLimit", "20");
+
+    private static Ensemble ensemble;
+    private static StockClient actor;
+
     private String root = "";
 
-    JavaClientSessionsTest(Ensemble ensemble) {
-        this.ensemble = ensemble;
-        actor = testbed.connect(ensemble.member(1));
+    @BeforeAll
+    static void startEnsemble() {
+        ensemble = shared.ensemble(3, SETTINGS).start();
+        actor = shared.connect(ensemble.member(1));
     }
 
     @BeforeEach
@@ -47,7 +64,7 @@ final class JavaClientSessionsTest extends OnTestbed {
         try (var hasty = new RawSession(ensemble.member(1), 900);
                 StockClient patient = StockClient.connect(ensemble.connectString(), 1_000_000);
                 StockClient usual = StockClient.connect(ensemble.connectString(), 12_345)) {
-            assertThat(hasty.timeoutMillis()).isEqualTo(1_000);
+            assertThat(hasty.timeoutMillis()).isEqualTo(SHORT_MILLIS);
             assertThat(patient.zk().getSessionTimeout()).isEqualTo(60_000);
             assertThat(usual.zk().getSessionTimeout()).isEqualTo(12_345);
             assertThat(usual.zk().getSessionId())
@@ -58,9 +75,11 @@ final class JavaClientSessionsTest extends OnTestbed {
 
     @Test
     void pingsKeepASessionAliveThroughAnyServerAndASilentOneExpiresAfterItsTimeout() throws Exception {
+        // ZooKeeper's client pings only every third of the timeout, which would leave too little for a stall.
+        List<RawSession> pinging = new ArrayList<>();
         for (Member member : ensemble.members()) {
-            testbed.closing(StockClient.connect(member.address(), SHORT_MILLIS))
-                    .create(root + "/" + member.id(), CreateMode.EPHEMERAL);
+            pinging.add(testbed.closing(new RawSession(member, SHORT_MILLIS)));
+            pinging.getLast().createEphemeral(root + "/" + member.id());
         }
         var silent = testbed.closing(new RawSession(ensemble.member(3), SHORT_MILLIS));
         silent.createEphemeral(root + "/silent");
@@ -68,7 +87,12 @@ final class JavaClientSessionsTest extends OnTestbed {
         silent.ping();
         actor.zk().sync(root);
 
-        Eventually.holds("the silent session expires", () -> actor.zk().exists(root + "/silent", false) == null);
+        Eventually.holds("the silent session expires", () -> {
+            for (RawSession session : pinging) {
+                session.ping();
+            }
+            return actor.zk().exists(root + "/silent", false) == null;
+        });
 
         assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastPingNanos))
                 .isGreaterThanOrEqualTo(SHORT_MILLIS);

@@ -36,6 +36,12 @@ final class EnsembleCommandsTest {
     @TempDir
     private Path directory;
 
+    /// The leader's timeout also sets how long a handover may take, and how long a silent follower counts as in sync.
+    /// Both must outlast a stall of the machine.
+    private ThreeServers servers(String settings) throws IOException {
+        return new ThreeServers(directory, "leaderTimeoutMillis=8000\n" + settings).withDefaultAccess();
+    }
+
     private static CommandRun canStop(String servers, Object server, Object... options) {
         return CommandRun.of(
                 new StatusCommand(),
@@ -49,23 +55,20 @@ final class EnsembleCommandsTest {
     }
 
     /// Asserts the exit code 1 and returns the answer.
-    private static String cannotStop(String servers, int server) {
-        CommandRun run = canStop(servers, server);
+    private static String cannotStop(String servers, int server, Object... options) {
+        CommandRun run = canStop(servers, server, options);
         assertThat(run.exitCode()).as(run.out() + run.err()).isOne();
         return run.out();
     }
 
     @Test
     void aFollowerThatIsStoppedOrOnlyRepliesToSrvrDoesNotCount() throws Exception {
-        try (ThreeServers servers = new ThreeServers(directory, "")
-                        .withDefaultAccess()
-                        .start()
-                        .awaitInSync();
+        try (ThreeServers servers = servers("").start().awaitInSync();
                 ServerSocket lagging = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             String all = servers.connectString();
             assertThat(canStop(all, servers.address(2), "--wait", 60).succeeded())
                     .isEqualTo("Yes. A quorum remains in sync: servers 1, 3.\n");
-            assertThat(cannotStop(servers.address(1), 1))
+            assertThat(cannotStop(servers.address(1), 1, "--wait", 60))
                     .startsWith(
                             "Cannot tell. The state of servers 2 and 3 is not known; name all servers in --server.");
 
@@ -110,8 +113,7 @@ final class EnsembleCommandsTest {
     @Test
     void theLeaderChangesForThoseWhoMayChangeIt() throws Exception {
         Path token = Files.writeString(directory.resolve("token"), "secret\n");
-        try (ThreeServers servers = new ThreeServers(directory, "console.changes=true\nadmin.tokenPath=" + token + "\n")
-                .withDefaultAccess()
+        try (ThreeServers servers = servers("console.changes=true\nadmin.tokenPath=" + token + "\n")
                 .start()
                 .awaitInSync()) {
             String all = servers.connectString();
@@ -169,8 +171,7 @@ final class EnsembleCommandsTest {
 
     @Test
     void theServersAreAskedForTheirAdminPorts() throws Exception {
-        try (ThreeServers servers = new ThreeServers(directory, "4lw.commands.whitelist=envi\nadmin.commandURL=/zk\n")
-                        .withDefaultAccess()
+        try (ThreeServers servers = servers("4lw.commands.whitelist=envi\nadmin.commandURL=/zk\n")
                         .start()
                         .awaitInSync();
                 Socket closed = ThreeServers.closedPort()) {

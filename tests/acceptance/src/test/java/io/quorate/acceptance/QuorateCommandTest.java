@@ -29,8 +29,10 @@ final class QuorateCommandTest extends OnTestbed {
                 .collect(Collectors.joining(","));
     }
 
+    /// The tests name the leader. With the default timeout, a stall of a second would rightly replace it.
     private Background up(int port, String... arguments) throws Exception {
-        return testbed.start(testbed.script("quorate", "up", "--data", data(), "--port", port, arguments));
+        return testbed.start(testbed.script("quorate", "up", "--data", data(), "--port", port, arguments)
+                .with("JVMFLAGS", "-Dzookeeper.leaderTimeoutMillis=8000"));
     }
 
     private String data() {

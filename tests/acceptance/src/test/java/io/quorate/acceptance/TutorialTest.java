@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
@@ -16,7 +17,6 @@ import io.quorate.harness.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -29,6 +29,9 @@ final class TutorialTest extends OnTestbed {
     /// This server runs without the class cache, as after a download. The others use it, to save time.
     private static final int AS_SHIPPED = 3;
 
+    /// The tutorial names the leader. With the default, a stall of a second would rightly replace it.
+    private static final int LEADER_TIMEOUT_MILLIS = 8_000;
+
     private final List<Integer> clientPorts =
             IntStream.range(0, 3).mapToObj(_ -> Ports.reserve()).toList();
 
@@ -38,7 +41,9 @@ final class TutorialTest extends OnTestbed {
 
     /// Steps 1 to 5, in a directory with a blank in its name: unpack, make `data`, rename the sample,
     /// copy three times, edit, write `myid`.
-    private void setUp() throws IOException {
+    ///
+    /// @param copies how many of the three servers the test needs
+    private void setUp(int copies) throws IOException {
         Path unpacked = Archive.unpackInto(testbed.directory());
         Files.createDirectory(unpacked.resolve("data"));
         Files.move(unpacked.resolve("conf/zoo_sample.cfg"), unpacked.resolve("conf/zoo.cfg"));
@@ -46,7 +51,7 @@ final class TutorialTest extends OnTestbed {
         String servers = IntStream.rangeClosed(1, 3)
                 .mapToObj(id -> "server." + id + "=127.0.0.1:" + Ports.reserve() + ":" + Ports.reserve() + "\n")
                 .reduce("", String::concat);
-        for (int id = 1; id <= 3; id++) {
+        for (int id = 1; id <= copies; id++) {
             String _ = Command.of("cp", "-Rp", unpacked.toString(), home(id).toString())
                     .in(testbed.directory())
                     .run()
@@ -60,7 +65,7 @@ final class TutorialTest extends OnTestbed {
                     Files.readString(config)
                                     .replaceFirst("(?m)^clientPort=2181$", "clientPort=" + clientPorts.get(id - 1))
                                     .replaceFirst("(?m)^dataDir=.*$", "dataDir=" + home(id).resolve("data"))
-                            + servers);
+                            + "leaderTimeoutMillis=" + LEADER_TIMEOUT_MILLIS + "\n" + servers);
             Files.writeString(home(id).resolve("data/myid"), id + "\n");
         }
     }
@@ -95,7 +100,7 @@ final class TutorialTest extends OnTestbed {
 
     @Test
     void threeServersOnOneMachineByHand() throws Exception {
-        setUp();
+        setUp(3);
         Outcome early = zkServer(1, "status");
         assertThat(early.exitCode()).isEqualTo(1);
         assertThat(early.out())
@@ -211,7 +216,7 @@ final class TutorialTest extends OnTestbed {
 
     @Test
     void aServerWithAnIdThatIsNoNumberSaysSoAndEnds() throws Exception {
-        setUp();
+        setUp(1);
         Files.writeString(home(1).resolve("data/myid"), "one\n");
         Outcome outcome = zkServer(1, "start-foreground");
         assertThat(outcome.exitCode()).isEqualTo(2);
@@ -220,7 +225,7 @@ final class TutorialTest extends OnTestbed {
 
     @Test
     void zooMyIdWritesMyidOnceAndNeverOverwritesIt() throws Exception {
-        setUp();
+        setUp(1);
         Path myid = home(1).resolve("data/myid");
         Files.delete(myid);
         Outcome ninth = startAs("9");
@@ -241,19 +246,23 @@ final class TutorialTest extends OnTestbed {
 
     @Test
     void ofFiveServersStartedInOrderTheThirdLeads() throws Exception {
-        Ensemble ensemble = testbed.ensemble(5, Flavor.QUORATE, Map.of());
+        Ensemble ensemble =
+                testbed.ensemble(5, Flavor.QUORATE, Map.of("leaderTimeoutMillis", "" + LEADER_TIMEOUT_MILLIS));
         start(ensemble, 1);
         start(ensemble, 2);
-        Eventually.stays(
-                "two of five are no majority",
-                Duration.ofSeconds(2),
-                () -> ensemble.member(1).mode().isEmpty()
-                        && ensemble.member(2).mode().isEmpty());
+        for (Member member : ensemble.running()) {
+            Eventually.holds(
+                    member + " has counted both votes",
+                    () -> member.logAfter(0).contains("2 of 5 votes for 2, 3 are needed: stays LOOKING"));
+        }
         Outcome status = testbed.script(
                         "zkServer.sh", "status", ensemble.member(1).config())
                 .run();
         assertThat(status.exitCode()).isEqualTo(1);
         assertThat(status.out()).endsWith("Error contacting service. It is probably not running.\n");
+        assertThat(ensemble.running())
+                .hasSize(2)
+                .allMatch(member -> member.mode().isEmpty());
 
         ensemble.member(3).start();
         ensemble.awaitServing();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
-import io.quorate.harness.Eventually;
 import java.util.List;
 import org.junit.jupiter.api.function.Executable;
 
@@ -114,15 +113,12 @@ final class SecuredCommands {
     /// Finds the admin port and its token. Neither of two voters can stop.
     private void leader() {
         String first = ensemble.first().address();
-        Eventually.passes(
-                "server 1 leads",
-                () -> assertThat(quorate("leader", "1", "--server", first)).startsWith("Server 1 is the leader "));
-        Eventually.passes("the voters are known", () -> {
-            Outcome outcome = configured("quorate", "status", "--can-stop", "2", "--json", "--server", first)
-                    .run();
-            assertThat(outcome.out()).contains("\"verdict\":\"never\"", "\"in_sync\":[1,2]");
-            assertThat(outcome.exitCode()).isEqualTo(1);
-        });
+        assertThat(quorate("leader", "1", "--server", first)).startsWith("Server 1 is the leader ");
+        ensemble.awaitInSync();
+        Outcome outcome = configured("quorate", "status", "--can-stop", "2", "--json", "--server", first)
+                .run();
+        assertThat(outcome.out()).contains("\"verdict\":\"never\"", "\"in_sync\":[1,2]");
+        assertThat(outcome.exitCode()).isEqualTo(1);
     }
 
     /// Finds the admin port and its token.

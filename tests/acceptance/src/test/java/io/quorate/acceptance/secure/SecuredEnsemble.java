@@ -1,5 +1,7 @@
 package io.quorate.acceptance.secure;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Http;
 import io.quorate.harness.Command;
@@ -7,6 +9,7 @@ import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
 import io.quorate.harness.ServerFiles;
 import java.io.IOException;
+import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,7 +69,19 @@ final class SecuredEnsemble implements AutoCloseable {
                     "server " + server.id() + " in " + directory + " is ready",
                     () -> Http.get(server.adminPort(), "/ready").statusCode() == 200);
         }
+        awaitInSync();
         return this;
+    }
+
+    /// Blocks until each server knows that both are in sync.
+    void awaitInSync() {
+        for (Server server : servers) {
+            HttpRequest.Builder request =
+                    Http.request(server.adminPort(), "/can-stop").header("Authorization", "Bearer " + TOKEN);
+            Eventually.passes(
+                    "server " + server.id() + " in " + directory + " is in sync",
+                    () -> assertThat(Http.send(request).body()).containsIgnoringWhitespaces("\"in_sync\":[1,2]"));
+        }
     }
 
     private void writeLogins() throws IOException {
@@ -86,6 +101,8 @@ final class SecuredEnsemble implements AutoCloseable {
                 "tickTime=2000",
                 "initLimit=10",
                 "syncLimit=5",
+                // Two voters have none to spare, so with the default a short stall of either ends the epoch.
+                "leaderTimeoutMillis=8000",
                 "maxSessionTimeout=60000",
                 "4lw.commands.whitelist=*",
                 "admin.serverPort=" + self.adminPort(),

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -78,9 +79,13 @@ final class TracesTest {
                 now + 5 * MILLI);
     }
 
+    /// The spans of one trace. The periodic export may split them into several requests; the root span comes last.
     private Map<String, Span> spans() throws InterruptedException {
-        return heard.take().getResourceSpans(0).getScopeSpans(0).getSpansList().stream()
-                .collect(Collectors.toMap(Span::getName, Function.identity()));
+        List<Span> spans = new ArrayList<>();
+        while (spans.stream().noneMatch(span -> span.getParentSpanId().isEmpty())) {
+            spans.addAll(heard.take().getResourceSpans(0).getScopeSpans(0).getSpansList());
+        }
+        return spans.stream().collect(Collectors.toMap(Span::getName, Function.identity()));
     }
 
     private static Span named(String name, Map<String, Span> spans) {
@@ -130,14 +135,15 @@ final class TracesTest {
     }
 
     @Test
-    void userAndPasswordOfTheEndpointAreSentAsBasicAuthentication() {
+    void userAndPasswordOfTheEndpointAreSentAsBasicAuthentication() throws Exception {
         int port = collector.getAddress().getPort();
         URI endpoint = URI.create("http://ada:p%40ss+1@127.0.0.1:" + port + "/v1/traces");
         try (Traces traces = new Traces(endpoint, new ServerId(3), times)) {
             traces.accept(slow(new Request.Bare(OpCode.WHO_AM_I), System.nanoTime()));
         }
+        assertThat(spans()).containsKey("who_am_i");
         // ada:p@ss+1
-        assertThat(authorizations).containsExactly("Basic YWRhOnBAc3MrMQ==");
+        assertThat(authorizations).containsOnly("Basic YWRhOnBAc3MrMQ==");
     }
 
     @Test

@@ -22,9 +22,11 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.jline.reader.Candidate;
@@ -224,8 +226,12 @@ final class QuorateShellTest extends AtApacheServer {
         try (ShellSession shell = session(nowhere(), nowhere())) {
             shell.await(shell.client().create("/lock", null, Acl.OPEN, CreateMode.PERSISTENT, 0));
             shell.await(shell.client().create("/log", null, Acl.OPEN, CreateMode.PERSISTENT, 0));
+            List<CompletableFuture<?>> creates = new ArrayList<>();
             for (int i = 0; i < 120; i++) {
-                shell.await(shell.client().create("/lock/n-" + (1000 + i), null, Acl.OPEN, CreateMode.PERSISTENT, 0));
+                creates.add(shell.client().create("/lock/n-" + (1000 + i), null, Acl.OPEN, CreateMode.PERSISTENT, 0));
+            }
+            for (CompletableFuture<?> create : creates) {
+                shell.await(create);
             }
             assertThat(completed(shell, "lo")).containsExactly("lock/", "log");
             assertThat(completed(shell, "/lock/")).hasSize(100).contains("/lock/n-1");

@@ -14,15 +14,18 @@ jobs:
   check:
     uses: ./.github/workflows/check.yml
 
+  long:
+    uses: ./.github/workflows/long.yml
+
   build:
     # Has Buildah, dpkg, jq and Maven.
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: '25'
@@ -31,7 +34,7 @@ jobs:
       - run: dist/packaging/try-release target/release
       - name: Take the notes from the changelog
         run: awk '/^## / { releases++; next } releases == 1' CHANGELOG.md >target/notes.md
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: release
           path: |
@@ -40,14 +43,14 @@ jobs:
           compression-level: 0
           if-no-files-found: error
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
-          name: release-logs
+          name: logs-release-${{ github.run_attempt }}
           path: target/release-logs
 
   # The only job that may write. It runs no code of the project.
   publish:
-    needs: [check, build]
+    needs: [check, long, build]
     # Has Docker, Helm and gh.
     runs-on: ubuntu-24.04
     timeout-minutes: 15
@@ -57,7 +60,7 @@ jobs:
     env:
       GH_TOKEN: ${{ github.token }}
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: release
       - run: sha256sum --check SHA256SUMS

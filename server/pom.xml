@@ -138,6 +138,28 @@
         </includes>
       </resource>
     </resources>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <!-- The tests borrow the sources of the simulation's FaultyDisk. A dependency would be a cycle, and the
+               simulation cannot use a jar of these tests, as `quorate simulate` builds no tests. -->
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.build.testSourceDirectory}</root>
+                <root>${project.basedir}/../tests/simulation/src/main/java</root>
+              </compileSourceRoots>
+              <testExcludes>
+                <exclude>io/quorate/simulation/**</exclude>
+              </testExcludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 
   <profiles>

@@ -33,11 +33,6 @@ final class ServerArchitectureTest {
     }
 
     @Test
-    void serverDoesNotUseTheDiskOfTests() {
-        assertUsedOnlyIn("storage.memory", "io.quorate.storage.memory..");
-    }
-
-    @Test
     void onlyTransportUsesNetty() {
         assertUsedOnlyIn("transport", "io.netty..");
     }

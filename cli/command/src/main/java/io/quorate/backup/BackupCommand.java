@@ -19,6 +19,7 @@ import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.peers.PeerSecurityFactory;
 import io.quorate.sasl.LoginFailure;
 import io.quorate.storage.StorageFailure;
+import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.snapshot.SnapshotFile;
 import io.quorate.storage.snapshot.SnapshotForm;
 import io.quorate.transport.PeerSecurity;
@@ -106,7 +107,7 @@ public final class BackupCommand extends Subcommand {
         BackupWriter.Source source = new BackupWriter.Source(
                 quorumPorts(members),
                 security(secured),
-                log == null ? null : log.resolve(ConfiguredServer.VERSION_DIRECTORY));
+                log == null ? null : log.resolve(DataDirectory.VERSION_DIRECTORY));
         try (BackupWriter writer = new BackupWriter(archive, source, (long) chapterMib << 20, news)) {
             return writer.write(follow);
         }

@@ -1,11 +1,11 @@
 package io.quorate.backup;
 
 import io.quorate.command.CommandException;
-import io.quorate.installation.ConfiguredServer;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.storage.Disk;
 import io.quorate.storage.RealDisk;
+import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.inspection.Inspection;
 import io.quorate.storage.inspection.NumberSummary;
 import io.quorate.storage.log.LogFile;
@@ -26,7 +26,7 @@ record Chapter(Path directory) {
     }
 
     Path files() {
-        return directory.resolve(ConfiguredServer.VERSION_DIRECTORY);
+        return directory.resolve(DataDirectory.VERSION_DIRECTORY);
     }
 
     List<LogFile> logs() throws IOException {

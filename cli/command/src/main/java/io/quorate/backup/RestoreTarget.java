@@ -50,7 +50,7 @@ record RestoreTarget(Path data, Path log) {
     long highestFormerEpoch() throws IOException {
         long highest = 0;
         for (String name : Files.isDirectory(data) ? DISK.list(data) : List.<String>of()) {
-            if (name.startsWith(ConfiguredServer.VERSION_DIRECTORY) && Files.isReadable(data.resolve(name))) {
+            if (name.startsWith(DataDirectory.VERSION_DIRECTORY) && Files.isReadable(data.resolve(name))) {
                 highest = Math.max(highest, Chapter.highestEpoch(data.resolve(name)));
             }
         }
@@ -83,13 +83,13 @@ record RestoreTarget(Path data, Path log) {
             made.installSnapshot(state);
             made.epochs().save(state.zxid().epoch(), state.zxid().epoch());
         }
-        Path files = data.resolve(ConfiguredServer.VERSION_DIRECTORY);
-        DISK.rename(unfinished.resolve(ConfiguredServer.VERSION_DIRECTORY), files);
+        Path files = data.resolve(DataDirectory.VERSION_DIRECTORY);
+        DISK.rename(unfinished.resolve(DataDirectory.VERSION_DIRECTORY), files);
         DISK.delete(unfinished);
         DISK.syncDirectory(data);
         LocalFiles.passToOwnerOfDirectory(files);
         // With `datadir.autocreate=false`, a server does not create this directory.
-        Path logFiles = log.resolve(ConfiguredServer.VERSION_DIRECTORY);
+        Path logFiles = log.resolve(DataDirectory.VERSION_DIRECTORY);
         DISK.createDirectories(logFiles);
         LocalFiles.passToOwnerOfDirectory(logFiles);
     }

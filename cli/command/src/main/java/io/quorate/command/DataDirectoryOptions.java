@@ -1,8 +1,8 @@
 package io.quorate.command;
 
-import io.quorate.installation.ConfiguredServer;
 import io.quorate.runtime.configuration.ConfigText;
 import io.quorate.runtime.configuration.InvalidConfigException;
+import io.quorate.storage.directory.DataDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -67,7 +67,7 @@ public final class DataDirectoryOptions {
 
     /// Where the files are, for a user who names either `version-2` or its parent.
     public static Path filesIn(Path directory) {
-        Path below = directory.resolve(ConfiguredServer.VERSION_DIRECTORY);
+        Path below = directory.resolve(DataDirectory.VERSION_DIRECTORY);
         return Files.isDirectory(below) ? below : directory;
     }
 }

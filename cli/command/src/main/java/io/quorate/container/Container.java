@@ -1,6 +1,6 @@
 package io.quorate.container;
 
-import io.quorate.installation.ConfiguredServer;
+import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.snapshot.SnapshotFile;
 import java.io.IOException;
@@ -76,7 +76,7 @@ final class Container {
 
     /// Where a server keeps its files in `dataDir` or `dataLogDir`.
     static String versioned(String directory) {
-        return Path.of(directory, ConfiguredServer.VERSION_DIRECTORY).toString();
+        return Path.of(directory, DataDirectory.VERSION_DIRECTORY).toString();
     }
 
     boolean hasSnapshots(String directory) {

@@ -6,6 +6,7 @@ import io.quorate.runtime.configuration.ConfigText;
 import io.quorate.runtime.configuration.ConfigWarningKind;
 import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.storage.directory.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -39,9 +40,6 @@ public record ConfiguredServer(
         @Nullable Path data,
         @Nullable Path log,
         JvmFlags flags) {
-    /// The directory below dataDir and dataLogDir that holds the files.
-    public static final String VERSION_DIRECTORY = "version-2";
-
     private static final int DEFAULT_FRAME_BYTES = 1_048_575;
 
     public ConfiguredServer {
@@ -166,7 +164,7 @@ public record ConfiguredServer(
         return Stream.of(data, log)
                 .filter(Objects::nonNull)
                 .distinct()
-                .map(directory -> directory.resolve(VERSION_DIRECTORY))
+                .map(directory -> directory.resolve(DataDirectory.VERSION_DIRECTORY))
                 .toList();
     }
 

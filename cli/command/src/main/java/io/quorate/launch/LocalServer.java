@@ -5,12 +5,12 @@ import io.quorate.command.ClientConfiguration;
 import io.quorate.ensemble.AdminClient;
 import io.quorate.ensemble.AdminPort;
 import io.quorate.ensemble.ServerSessions;
-import io.quorate.installation.ConfiguredServer;
 import io.quorate.installation.LocalConfigs;
 import io.quorate.model.ServerId;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.inspection.Inspection;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -91,7 +91,7 @@ record LocalServer(int id, Path directory, int clientPort, int quorumPort, int e
     /// Read from the server's files, as the reply to `srvr` does not contain it.
     private OptionalLong currentEpoch() {
         try {
-            Path files = data().resolve(ConfiguredServer.VERSION_DIRECTORY);
+            Path files = data().resolve(DataDirectory.VERSION_DIRECTORY);
             return Inspection.local().currentEpoch(files).number();
         } catch (IOException e) {
             return OptionalLong.empty();

@@ -2,9 +2,9 @@ package io.quorate.launch;
 
 import io.quorate.command.CommandException;
 import io.quorate.command.Sentences;
-import io.quorate.installation.ConfiguredServer;
 import io.quorate.launch.ServerStatus.State;
 import io.quorate.probe.Concurrently;
+import io.quorate.storage.directory.DataDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ final class UpRun {
         this.screen = screen;
         this.oneByOne = oneByOne;
         boolean fresh = ensemble.servers().stream()
-                .noneMatch(server -> Files.exists(server.data().resolve(ConfiguredServer.VERSION_DIRECTORY)));
+                .noneMatch(server -> Files.exists(server.data().resolve(DataDirectory.VERSION_DIRECTORY)));
         tutorial = new ElectionTutorial(ensemble.servers().size(), fresh);
         processes = ensemble.servers().stream().map(ServerProcess::new).toList();
     }

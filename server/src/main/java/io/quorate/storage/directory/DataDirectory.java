@@ -31,7 +31,9 @@ import org.slf4j.LoggerFactory;
 public final class DataDirectory implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
 
-    private static final String VERSION_DIRECTORY = "version-2";
+    /// The directory below dataDir and dataLogDir that holds the files.
+    public static final String VERSION_DIRECTORY = "version-2";
+
     public static final String LOCK = "quorate.lock";
 
     /// Prefix of a file that is still being written. ZooKeeper ignores such files.

@@ -1,8 +1,8 @@
 package io.quorate.doctor.checks;
 
-import io.quorate.installation.ConfiguredServer;
 import io.quorate.model.Zxid;
 import io.quorate.storage.RealDisk;
+import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.inspection.Inspection;
 import io.quorate.storage.inspection.NumberSummary;
 import io.quorate.storage.log.LogSummary;
@@ -28,13 +28,13 @@ public record DataFiles(
         NumberSummary currentEpoch) {
 
     /// How a server gets rid of files that cannot be repaired, as a part of a remedy.
-    static final String START_EMPTY = "move " + ConfiguredServer.VERSION_DIRECTORY + " aside and start this one";
+    static final String START_EMPTY = "move " + DataDirectory.VERSION_DIRECTORY + " aside and start this one";
 
     static final String FROM_PEERS = "While other servers serve, " + START_EMPTY + ": it gets everything from them.";
 
     public static DataFiles read(Path data, Path log, int maxRecordBytes, boolean inUse) throws IOException {
-        Path snapshotFolder = data.resolve(ConfiguredServer.VERSION_DIRECTORY);
-        Path logFolder = log.resolve(ConfiguredServer.VERSION_DIRECTORY);
+        Path snapshotFolder = data.resolve(DataDirectory.VERSION_DIRECTORY);
+        Path logFolder = log.resolve(DataDirectory.VERSION_DIRECTORY);
         Inspection inspection = new Inspection(new RealDisk(), maxRecordBytes);
         // Before the logs, which would not reach a snapshot that a running server takes meanwhile.
         List<SnapshotSummary> snapshots =

@@ -10,6 +10,7 @@ import io.quorate.installation.ConfiguredServer;
 import io.quorate.model.Zxid;
 import io.quorate.probe.RunningServer;
 import io.quorate.probe.ServerEntry;
+import io.quorate.storage.directory.DataDirectory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -287,7 +288,7 @@ public record RunningEnsembleCheck(List<RunningServer> servers, List<RunningServ
                             "After the txn " + zxid + " its tree was not that of "
                                     + other.getKey().name() + ": their digests differ.",
                             "Find out which one is right by what they show. Then stop the other, move its "
-                                    + ConfiguredServer.VERSION_DIRECTORY
+                                    + DataDirectory.VERSION_DIRECTORY
                                     + " aside and start it: it gets the tree from the leader.");
                 }
             });

@@ -5,6 +5,7 @@ import io.quorate.doctor.findings.Repair;
 import io.quorate.doctor.findings.Severity;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.model.Zxid;
+import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.log.LogSummary;
 import io.quorate.storage.snapshot.SnapshotSummary;
 import java.util.List;
@@ -92,7 +93,7 @@ public record SnapshotCheck(ConfiguredServer configured, DataFiles folder, Findi
                     "It was finished when the server was at " + reaches + ", and the log ends at " + folder.end()
                             + ": log files are missing, and parts of what was in them are in the snapshot.",
                     "Look for the missing files (is dataLogDir right?). While other servers serve, "
-                            + ConfiguredServer.VERSION_DIRECTORY
+                            + DataDirectory.VERSION_DIRECTORY
                             + " can be moved aside; this one then gets everything from them.");
         }
     }

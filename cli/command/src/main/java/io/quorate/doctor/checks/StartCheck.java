@@ -51,7 +51,7 @@ public final class StartCheck {
                         "A server would not start on these files: " + directory.damage() + ".",
                         "Start it while the other servers serve: it sets the files aside and gets everything from"
                                 + " them. Apache's server does so only after you move "
-                                + ConfiguredServer.VERSION_DIRECTORY + " aside.");
+                                + DataDirectory.VERSION_DIRECTORY + " aside.");
                 return "";
             }
             compareDigests(loaded, files);

@@ -41,7 +41,9 @@ import java.util.stream.Stream;
 /// The part before the bar must stay. Restrictions after it may go, and must not be added. It reads class files and
 /// loads none, so it needs no optional library such as Spring.
 final class ApiListing {
+    /// The packages and types of docs/api.md from which all its other types are reachable.
     private static final Pattern PROMISED = Pattern.compile("io/quorate/(?:(?:client|test|test/curator)/[^/]+"
+            + "|(?:spring/Leadership|shedlock/QuorateLockProvider|micrometer/CoordinatorMetrics)(?:\\$\\w+)?"
             + "|auth/Scheme|runtime/Server|runtime/configuration/ConfigReader)");
     private static final Pattern OWN_CLASS = Pattern.compile("(?:io/quorate|org/apache/zookeeper)/.*\\.class");
     private static final Pattern OWN_TYPE = Pattern.compile("io/quorate/[\\w/$]+");
@@ -107,6 +109,33 @@ final class ApiListing {
             }
         });
         return breaks.stream().sorted().toList();
+    }
+
+    /// The types that this build adds to the API although they are neither promised nor released, each with a member
+    /// or type that exposes it.
+    List<String> newInnerTypes(Collection<String> released) {
+        Set<String> known = types(released);
+        SortedSet<String> today = lines(List.copyOf(known));
+        return types(today).stream()
+                .filter(type -> !known.contains(type) && !PROMISED.matcher(type).matches())
+                .map(type -> type + ", through " + exposer(type, today))
+                .toList();
+    }
+
+    /// A main class counts only if it is also reachable.
+    private static SortedSet<String> types(Collection<String> lines) {
+        return lines.stream()
+                .filter(line -> !line.endsWith(MAIN))
+                .map(ApiListing::typeOf)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static String exposer(String type, Collection<String> lines) {
+        Pattern use = Pattern.compile(Pattern.quote(type) + "(?![\\w$])");
+        return lines.stream()
+                .filter(line -> !typeOf(line).equals(type) && use.matcher(line).find())
+                .findFirst()
+                .orElse("its outer or sealed type");
     }
 
     private static boolean couldBeExtended(String type, Map<String, Set<String>> listing) {

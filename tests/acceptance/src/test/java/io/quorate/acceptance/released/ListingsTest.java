@@ -80,6 +80,24 @@ final class ListingsTest {
     }
 
     @Test
+    void anInnerTypeThatBecomesReachableIsFound() throws IOException {
+        String behind = "public class Behind { public record Part() {} }";
+        ApiListing before = compile("before", "public interface Door {}", behind);
+        ApiListing after = compile("after", """
+                public interface Door {
+                    record Promised() {}
+                    io.quorate.model.Behind open();
+                }""", behind);
+
+        assertThat(after.newInnerTypes(after.lines())).isEmpty();
+        assertThat(after.newInnerTypes(before.lines()))
+                .containsExactly(
+                        "io/quorate/model/Behind, through io/quorate/client/Door open ()Lio/quorate/model/Behind;"
+                                + " | abstract",
+                        "io/quorate/model/Behind$Part, through its outer or sealed type");
+    }
+
+    @Test
     void aJsonFieldMustKeepItsNameAndType() throws IOException {
         List<String> before = JsonFields.of("x", """
                 {"rows": [{"gone": 1, "count": 2, "unset": null}], "0x1f": {"kept": true}}""");

@@ -1,5 +1,7 @@
 package io.quorate.acceptance.released;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.acceptance.harness.Archive;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,20 +10,43 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Every type and member that programs could reach in a release, compared with the packed jars and the test kit.
+/// Every type and member that programs could reach in a release, compared with the packed jars, the test kit and
+/// the Spring starter.
 final class ReleasedApiTest {
     private static final Path TEST_KIT = Archive.CHECKOUT.resolve("testkit/api/target/classes");
+    private static final Path STARTER = Archive.CHECKOUT.resolve("client/spring/target/classes");
 
-    @Test
-    void nothingIsGoneOrRestricted() throws IOException {
-        List<Path> places = new ArrayList<>(List.of(TEST_KIT.toRealPath()));
+    private static ApiListing today() throws IOException {
+        List<Path> places = new ArrayList<>(List.of(TEST_KIT.toRealPath(), STARTER.toRealPath()));
         try (var jars = Files.newDirectoryStream(Archive.unpackedOnce().resolve("lib"), "{quorate,zookeeper}-*.jar")) {
             jars.forEach(places::add);
         }
-        ApiListing today = ApiListing.of(places);
+        return ApiListing.of(places);
+    }
+
+    @Test
+    void nothingIsGoneOrRestricted() throws IOException {
+        ApiListing today = today();
 
         for (Release release : Release.all()) {
             release.expectOnlyConflicts(today.breaks(release.lines("api.txt")));
         }
+    }
+
+    @Test
+    void noFurtherInnerTypeIsReachable() throws IOException {
+        List<String> released = new ArrayList<>();
+        for (Release release : Release.all()) {
+            released.addAll(release.lines("api.txt"));
+        }
+
+        List<String> added = today().newInnerTypes(released);
+        assertThat(added)
+                .withFailMessage("""
+                        These inner types have become reachable from the API, so the next release would have to keep them:
+                          %s
+                        Take them out of the public and protected members of API types, or make them package-private.
+                        If a type is meant for users, name it in docs/api.md and in ApiListing.PROMISED.""", String.join("\n  ", added))
+                .isEmpty();
     }
 }

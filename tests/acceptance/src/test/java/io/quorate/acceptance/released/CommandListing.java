@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /// The exit codes and JSON fields of the commands of a build.
 ///
@@ -24,6 +25,10 @@ record CommandListing(Path home, Path directory, int clientPort, Queries queries
     /// The data of a znode that the shell reads between two commands, to separate their output.
     private static final String MARK = "the-next-command-follows";
 
+    /// These depend on the server's last sample and on earlier requests. `server.txt` has the same fields, from
+    /// `/console/api/clients`.
+    private static final Pattern INCIDENTAL = Pattern.compile("^quorate clients .* \\$\\.(?:clients|rules)\\[]");
+
     /// @param file has lines for bash
     SortedSet<String> ofInvocations(String file) throws IOException {
         SortedSet<String> lines = new TreeSet<>();
@@ -36,6 +41,7 @@ record CommandListing(Path home, Path directory, int clientPort, Queries queries
                 }
             }
         }
+        lines.removeIf(INCIDENTAL.asPredicate());
         return lines;
     }
 

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 ///     GET /commands/ruok $.command string
 final class ServerListing {
     private static final List<String> WORDS = List.of("conf", "envi", "srvr", "stat", "dirs", "wchs", "isro", "ruok");
+    private static final String JSON_WORD = "WORD ";
 
     private static final Pattern COMMAND = Pattern.compile("(?<=href=\")/commands/\\w+");
     private static final Pattern SAMPLE = Pattern.compile("(\\w+)(\\{.*})? \\S+");
@@ -29,9 +30,10 @@ final class ServerListing {
     /// In names of metrics about one server.
     private static final Pattern SERVER_ID = Pattern.compile("(?<=[_.])[1-9](?=_)");
 
-    /// These depend on the JVM, on its first collection, on the course of elections, or on other clients.
+    /// These depend on the JVM, on its first collection, on the course of elections, on other clients, or on the
+    /// machine: a slow disk is a condition.
     private static final Pattern INCIDENTAL = Pattern.compile("pool_allocated|^GET /commands/system_properties \\$\\."
-            + "|\\.news\\[]\\.(?:server |values\\[])"
+            + "|\\.conditions\\[]|\\.news\\[]\\.(?:server |values\\[])"
             + "|^(?!/metrics|.*" + SampleSession.NAMESPACE + "_).*_per_namespace");
 
     private final int clientPort;
@@ -67,7 +69,12 @@ final class ServerListing {
                 }
             }
             for (String request : requests) {
-                reply(request, send(http, session.fillIn(request)));
+                if (request.startsWith(JSON_WORD)) {
+                    String text = FourLetterWord.ask(clientPort, request.substring(JSON_WORD.length()));
+                    JsonFields.of(request, text).forEach(this::add);
+                } else {
+                    reply(request, send(http, session.fillIn(request)));
+                }
             }
         }
         return new TreeSet<>(lines);

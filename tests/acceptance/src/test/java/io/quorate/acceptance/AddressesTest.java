@@ -4,8 +4,8 @@ import static io.quorate.acceptance.harness.Flavor.APACHE;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.failover.Disruption;
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Fault;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
@@ -98,7 +98,7 @@ final class AddressesTest extends OnTestbed {
     }
 
     private static void replaceLeader(Ensemble ensemble) {
-        Disruption.STOP.hit(ensemble.leader(), ensemble, ensemble::awaitServing);
+        Fault.STOP.hit(ensemble.leader(), ensemble, ensemble::awaitServing);
         ensemble.awaitServing();
     }
 

@@ -10,7 +10,6 @@ import io.quorate.acceptance.load.Parallel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Gatherers;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.condition.OS;
 /// - `baddays.home`: an unpacked archive of Quorate; default: this build
 /// - `baddays.seed`: draws other schedules; default: 1
 /// - `baddays.together`: how many schedules run at the same time; default: 3
-/// - `baddays.repeats`: how often a schedule is repeated before Quorate counts as worse; default: 1
 @Tag("long")
 @Tag("alone")
 @EnabledOnOs(OS.LINUX)
@@ -37,31 +35,24 @@ final class BadDaysTest extends OnTestbed {
     @Test
     void quorateIsNoWorseThanZooKeeper() throws Exception {
         String names = System.getProperty("baddays.schedules", ".*");
-        List<Schedule> open = Schedule.all(Long.getLong("baddays.seed", 1)).stream()
+        List<Schedule> schedules = Schedule.all(Long.getLong("baddays.seed", 1)).stream()
                 .filter(schedule -> schedule.name().matches(names))
                 .toList();
-        assertThat(open).as("schedules named %s", names).isNotEmpty();
+        assertThat(schedules).as("schedules named %s", names).isNotEmpty();
         Testbed.remove(REPORT);
         Files.createDirectories(REPORT);
 
-        var rows = new LinkedHashMap<Schedule, Row>();
-        for (int round = 0; round <= Integer.getInteger("baddays.repeats", 1); round++) {
-            var batches = open.stream().gather(Gatherers.windowFixed(Integer.getInteger("baddays.together", 3)));
-            for (List<Schedule> batch : batches.toList()) {
-                for (Row row : runTogether(batch, round)) {
-                    System.out.print(row.schedule().name() + " " + row.line());
-                    rows.put(row.schedule(), row);
-                }
-                Files.writeString(REPORT.resolve("table.md"), Row.table(rows.values()));
+        var rows = new ArrayList<Row>();
+        var batches = schedules.stream().gather(Gatherers.windowFixed(Integer.getInteger("baddays.together", 3)));
+        for (List<Schedule> batch : batches.toList()) {
+            for (Row row : runTogether(batch)) {
+                System.out.print(row.schedule().name() + " " + row.line());
+                rows.add(row);
             }
-            // A stall of the machine can hit one ensemble only. It is no excuse for two owners.
-            open = rows.values().stream()
-                    .filter(row -> !row.worse().isEmpty() && !row.worse().contains(Column.TWO_OWNERS))
-                    .map(Row::schedule)
-                    .toList();
+            Files.writeString(REPORT.resolve("table.md"), Row.table(rows));
         }
 
-        assertThat(rows.values().stream()
+        assertThat(rows.stream()
                         .filter(row -> !row.worse().isEmpty())
                         .map(row -> row.schedule().name() + " " + row.worse()))
                 .as("where Quorate is worse; see %s", REPORT)
@@ -69,7 +60,7 @@ final class BadDaysTest extends OnTestbed {
     }
 
     /// All trials end a phase before the next begins, so that starting servers do not disturb a measurement.
-    private List<Row> runTogether(List<Schedule> schedules, int round) throws Exception {
+    private List<Row> runTogether(List<Schedule> schedules) throws Exception {
         List<Flavor> flavors = Stream.of(
                         System.getProperty("baddays.systems", "QUORATE,APACHE").split(",", -1))
                 .map(Flavor::valueOf)
@@ -85,7 +76,7 @@ final class BadDaysTest extends OnTestbed {
             Parallel.forEach(trials, Trial::startServers);
             Parallel.forEach(trials, Trial::startClients);
             Parallel.forEach(trials, trial -> {
-                String timeline = "%s-%s-%d.txt".formatted(trial.schedule.name(), trial.flavor, round + 1);
+                String timeline = "%s-%s.txt".formatted(trial.schedule.name(), trial.flavor);
                 rows.get(schedules.indexOf(trial.schedule))
                         .results()
                         .put(trial.flavor, trial.run(REPORT.resolve(timeline)));

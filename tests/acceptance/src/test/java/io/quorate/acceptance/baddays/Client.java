@@ -2,6 +2,8 @@ package io.quorate.acceptance.baddays;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// What one client does. All schedules have the same clients, and all servers nearly the same, so it matters little
 /// which server a system elects.
@@ -11,7 +13,7 @@ import java.util.List;
 /// @param holds the locks that it acquires before the schedule begins
 /// @param awaits the locks that it waits for, and then keeps
 record Client(String name, int server, int sessionMillis, boolean writes, List<String> holds, List<String> awaits) {
-    static final int LIBRARIES = 2;
+    private static final int LIBRARIES = 2;
     static final int LEADER = 2;
     static final int WRITE_PAUSE_MILLIS = 500;
 
@@ -38,6 +40,12 @@ record Client(String name, int server, int sessionMillis, boolean writes, List<S
             clients.add(new Client(library + "-waits-at-" + server, server, 30_000, true, List.of(), locks));
         }
         return clients;
+    }
+
+    /// Counts among the living clients of one server, of both libraries.
+    static int countAtOneServer(Predicate<Client> condition) {
+        Stream<Client> atLeader = of("any").stream().filter(client -> client.server == LEADER);
+        return LIBRARIES * (int) atLeader.filter(condition).count();
     }
 
     private static Client holder(String name, int server, int sessionMillis, boolean writes) {

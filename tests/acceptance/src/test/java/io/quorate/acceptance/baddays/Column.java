@@ -2,7 +2,7 @@ package io.quorate.acceptance.baddays;
 
 import java.util.Locale;
 
-/// A figure that is compared, and the noise that is allowed for it. Less is better.
+/// A figure that is compared, and its tolerance. Less is better.
 enum Column {
     TWO_OWNERS("two owners, s"),
     DEAD_LOCK("dead holder's lock free, s"),
@@ -11,11 +11,10 @@ enum Column {
     FAILED_REQUESTS("failed requests"),
     LONGEST_WAIT("longest wait, s");
 
-    static final String NOISE = """
-            Allowed noise: 3 s for a dead holder's lock; 1 s and a quarter for the longest wait; a quarter for counts. \
-            Disconnects and failed requests may also differ by the clients for which a pause lasts between one and two \
-            thirds of the session timeout. Quorate must never have two owners, whatever ZooKeeper has.
-            """;
+    private static final double TICK_SECONDS = 2;
+
+    /// The Java client waits for up to this time, at random, before it reconnects.
+    private static final double RECONNECT_SECONDS = 1;
 
     final String title;
 
@@ -35,17 +34,28 @@ enum Column {
     }
 
     boolean isWorse(Result quorate, Result zooKeeper, Schedule schedule) {
-        double theirs = figure(zooKeeper);
-        double limit = switch (this) {
+        return figure(quorate) > (this == TWO_OWNERS ? 0 : figure(zooKeeper)) + tolerance(schedule);
+    }
+
+    /// By how much chance can make two runs of one system differ. A fault hits one server, so a count can differ by
+    /// those clients of one server for which chance decides. `docs/failover.md` has the resulting numbers.
+    double tolerance(Schedule schedule) {
+        int writers = Client.countAtOneServer(client -> client.writes() && schedule.canDisconnect(client));
+        return switch (this) {
             case TWO_OWNERS -> 0;
             // Sessions expire at ticks, and followers report their sessions twice per tick.
-            case DEAD_LOCK -> theirs + 3;
-            case DISCONNECTS, FAILED_REQUESTS -> theirs * 1.25 + schedule.borderlineClients();
-            case LOST_SESSIONS -> theirs * 1.25;
-            // The Java client waits for up to a second, at random, before it reconnects.
-            case LONGEST_WAIT -> theirs * 1.25 + 1;
+            case DEAD_LOCK -> 1.5 * TICK_SECONDS;
+            // The two ensembles elect different leaders, so a later fault can hit a moved client in only one of them.
+            case DISCONNECTS ->
+                Client.countAtOneServer(client -> schedule.isBorderline(client) || schedule.canHitTwice(client));
+            // A client that gives up has a third of its timeout left. For the Java client with the shortest session,
+            // the wait before it reconnects can take most of that.
+            case LOST_SESSIONS -> Client.of("curator").stream().anyMatch(schedule::canDisconnect) ? 1 : 0;
+            // A disconnect fails a request only if one is in flight at that moment.
+            case FAILED_REQUESTS -> writers;
+            // A write begins up to one pause after the fault. Servers notice a long fault at a tick.
+            case LONGEST_WAIT -> Client.WRITE_PAUSE_MILLIS / 1e3 + RECONNECT_SECONDS + (writers > 0 ? TICK_SECONDS : 0);
         };
-        return figure(quorate) > limit;
     }
 
     String format(Result result) {

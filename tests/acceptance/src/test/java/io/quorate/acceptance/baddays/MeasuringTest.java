@@ -7,6 +7,7 @@ import io.quorate.acceptance.harness.Flavor;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// The figures and the verdict of the comparison, from journals with known contents.
@@ -61,14 +62,32 @@ final class MeasuringTest {
     }
 
     @Test
-    void onlyWhatExceedsTheNoiseIsWorse() {
+    void onlyWhatExceedsTheToleranceIsWorse() {
         var zooKeeper = new Result(5, 21, true, 4, 0, 0, 4);
-        Row within = row(new Result(0, 24, true, 5, 0, 0, 6), zooKeeper);
-        Row beyond = row(new Result(1, 60, false, 6, 1, 1, 6.1), zooKeeper);
+        Row within = row(new Result(0, 24, true, 4, 0, 0, 5.5), zooKeeper);
+        Row beyond = row(new Result(1, 60, false, 5, 1, 1, 5.6), zooKeeper);
 
-        assertThat(within.line()).isEqualTo("| no fault | 0 / 5.0 | 24 / 21 | 5 / 4 | 0 / 0 | 0 / 0 | 6.0 / 4.0 |\n");
+        assertThat(within.line()).isEqualTo("| no fault | 0 / 5.0 | 24 / 21 | 4 / 4 | 0 / 0 | 0 / 0 | 5.5 / 4.0 |\n");
         assertThat(beyond.worse()).containsExactly(Column.values());
         assertThat(beyond.line()).contains("**> 60 / 21**");
+    }
+
+    @Test
+    void theToleranceCountsOnlyClientsThatAFaultCanDisconnect() {
+        assertThat(tolerances("short-pause")).containsExactly(0, 3, 0, 0, 0, 1.5);
+        assertThat(tolerances("recurring-pauses")).containsExactly(0, 3, 2, 1, 0, 1.5);
+        assertThat(tolerances("follower-disk")).containsExactly(0, 3, 2, 1, 4, 3.5);
+        assertThat(tolerances("pause-then-cut")).containsExactly(0, 3, 8, 1, 4, 3.5);
+    }
+
+    private static double[] tolerances(String name) {
+        Schedule schedule = Schedule.all(1).stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        return Stream.of(Column.values())
+                .mapToDouble(column -> column.tolerance(schedule))
+                .toArray();
     }
 
     @Test

@@ -40,8 +40,7 @@ record Row(Schedule schedule, Map<Flavor, Result> results) {
                 + line("faults", Stream.of(Column.values()).map(column -> column.title))
                 + line("---", Stream.of(Column.values()).map(_ -> "---"))
                 + rows.stream().map(Row::line).collect(joining())
-                + "\n"
-                + Column.NOISE;
+                + "\nIn bold cells, Quorate is worse by more than the tolerance; see docs/failover.md.\n";
     }
 
     private static String line(String first, Stream<String> cells) {

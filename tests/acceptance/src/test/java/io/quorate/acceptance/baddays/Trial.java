@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.baddays.Journal.Kind;
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.EnsembleProxies;
+import io.quorate.acceptance.harness.Fault;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.HangingDisk;
 import io.quorate.acceptance.harness.Member;
@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /// One schedule against one system. Call {@link #startServers}, {@link #startClients} and {@link #run}, in this order.
@@ -43,7 +44,6 @@ final class Trial implements AutoCloseable {
     final Flavor flavor;
     private final Ensemble ensemble;
     private final Journal journal = new Journal();
-    private final List<HangingDisk> disks = new ArrayList<>();
     private final List<CuratorClient> curators = new ArrayList<>();
     private final KazooClients kazoo;
 
@@ -62,24 +62,19 @@ final class Trial implements AutoCloseable {
 
     /// Server 3 leads, as it has the highest id in the first quorum.
     void startServers() {
+        String home = System.getProperty("baddays.home");
         for (Member member : ensemble.members()) {
             assertThat(member.config()).content().doesNotContain("leaderTimeoutMillis", "maxClientHoldMillis");
-            disks.add(new HangingDisk(member));
+            HangingDisk _ = new HangingDisk(member);
+            if (home != null) {
+                member.useRelease(Path.of(home).toAbsolutePath());
+            }
         }
-        launch(ensemble.member(1));
-        launch(ensemble.member(3));
+        ensemble.member(1).start();
+        ensemble.member(3).start();
         ensemble.awaitServing();
-        launch(ensemble.member(2));
+        ensemble.member(2).start();
         ensemble.awaitServing();
-    }
-
-    private void launch(Member server) {
-        String home = System.getProperty("baddays.home");
-        if (home != null && flavor == Flavor.QUORATE) {
-            server.startFrom(Path.of(home).toAbsolutePath());
-        } else {
-            server.start();
-        }
     }
 
     void startClients() throws Exception {
@@ -117,9 +112,9 @@ final class Trial implements AutoCloseable {
         long startNanos = System.nanoTime();
         dying.forEach(name -> journal.add(name, Kind.DIED, ""));
         lifelines.forEach(TcpProxy::disconnect);
-        for (Fault fault : schedule.faults()) {
-            Thread.sleep(fault.afterMillis());
-            inject(fault);
+        for (Incident incident : schedule.incidents()) {
+            Thread.sleep(incident.afterMillis());
+            inject(incident);
         }
         Thread.sleep(AFTERMATH);
         while (true) {
@@ -136,41 +131,17 @@ final class Trial implements AutoCloseable {
     }
 
     /// Returns when the fault is over.
-    private void inject(Fault fault) throws IOException, InterruptedException {
-        Member leader = ensemble.leader();
-        Member follower = ensemble.allExcept(leader).getFirst();
-        Member target = fault.target() == Fault.Target.LEADER ? leader : follower;
-        List<Member> others = ensemble.allExcept(target);
-        EnsembleProxies network = ensemble.proxies();
-        HangingDisk disk = disks.get(target.id() - 1);
-
-        note(fault + ": server " + target.id());
-        long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(fault.lengthMillis());
-        switch (fault.kind()) {
-            case PAUSE -> target.freeze();
-            case CUT -> network.partition(List.of(target), others);
-            case CUT_OUTGOING -> others.forEach(other -> network.stall(target, other));
-            case CUT_INCOMING -> others.forEach(other -> network.stall(other, target));
-            case CUT_LINK -> network.partition(List.of(leader), List.of(follower));
-            case HANGING_DISK -> disk.hang();
-            case HANGING_DISK_AND_CUT -> {
-                disk.hang();
-                network.partition(List.of(target), others);
+    private void inject(Incident incident) {
+        Member target = ensemble.inRole(incident.role());
+        note(incident + ": server " + target.id());
+        long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(incident.lengthMillis());
+        incident.fault().hit(target, ensemble, () -> {
+            while (endNanos - System.nanoTime() > 0) {
+                LockSupport.parkNanos(endNanos - System.nanoTime());
             }
-            case KILL -> target.kill();
-            case STOP -> target.stop();
-        }
-        TimeUnit.NANOSECONDS.sleep(endNanos - System.nanoTime());
-        switch (fault.kind()) {
-            case PAUSE -> target.thaw();
-            case CUT, CUT_OUTGOING, CUT_INCOMING, CUT_LINK, HANGING_DISK, HANGING_DISK_AND_CUT -> {
-                disk.resume();
-                network.heal();
-            }
-            case KILL, STOP -> launch(target);
-        }
+        });
         note("the fault is over");
-        if (fault.kind() == Fault.Kind.KILL || fault.kind() == Fault.Kind.STOP) {
+        if (incident.fault().stops() != Fault.Stops.NONE) {
             // Otherwise a slow start would overlap with the next fault, and cost the quorum.
             var _ = target.awaitServing();
         }

@@ -5,7 +5,8 @@
 /// client can always reach all three.
 ///
 /// Unlike other tests, these wait for times and compare times, as times are their subject. The limit is ZooKeeper's
-/// result on the same machine at the same moment, plus the noise of a {@link io.quorate.acceptance.baddays.Column}.
+/// result on the same machine at the same moment, plus the tolerance of a
+/// {@link io.quorate.acceptance.baddays.Column}. Each schedule runs once.
 @NullMarked
 package io.quorate.acceptance.baddays;
 

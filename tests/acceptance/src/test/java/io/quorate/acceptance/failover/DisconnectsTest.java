@@ -91,7 +91,7 @@ final class DisconnectsTest extends OnTestbed {
         List<StockClient> clients =
                 ensemble.members().stream().map(loads::connect).toList();
 
-        Disruption.handOverTo(ensemble.followers().getFirst());
+        Ensemble.handOverTo(ensemble.followers().getFirst());
 
         for (StockClient client : clients) {
             client.awaitEvent(KeeperState.Disconnected);
@@ -107,13 +107,13 @@ final class DisconnectsTest extends OnTestbed {
     void aSnapshotDisconnectsAClientWithAWatchButNoIdleClient() throws Exception {
         Ensemble ensemble = testbed.ensemble(3, Load.settings(Map.of("forceSnapshotSync", "true")))
                 .start();
-        Disruption.handOverTo(ensemble.member(3));
+        Ensemble.handOverTo(ensemble.member(3));
         Member follower = ensemble.member(1);
         StockClient idle = loads.connect(follower);
         StockClient watching = loads.connect(follower);
         assertThat(watching.zk().exists("/later", true)).isNull();
 
-        Disruption.handOverTo(ensemble.member(2));
+        Ensemble.handOverTo(ensemble.member(2));
 
         watching.awaitEvent(KeeperState.Disconnected);
         idle.create("/later");

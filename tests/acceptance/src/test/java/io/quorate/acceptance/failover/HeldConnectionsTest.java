@@ -1,12 +1,13 @@
 package io.quorate.acceptance.failover;
 
-import static io.quorate.acceptance.failover.Disruption.PARTITION;
-import static io.quorate.acceptance.failover.Disruption.STOP;
+import static io.quorate.acceptance.harness.Fault.PARTITION;
+import static io.quorate.acceptance.harness.Fault.STOP;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Fault;
 import io.quorate.acceptance.harness.HangingDisk;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.Test;
 /// Connections survive a change of leader together with the features that they use.
 final class HeldConnectionsTest extends OnTestbed {
     /// These need no process. Each follows a handover on request.
-    private static final List<Disruption> CHANGES = List.of(STOP, PARTITION);
+    private static final List<Fault> CHANGES = List.of(STOP, PARTITION);
 
     private final Loads loads = new Loads(testbed);
 
@@ -107,7 +108,7 @@ final class HeldConnectionsTest extends OnTestbed {
         Ensemble ensemble = testbed.ensemble(3, Load.settings(Map.of("reconfigEnabled", "true", "skipACL", "yes")))
                 .start();
         Member removed = ensemble.member(3);
-        Disruption.handOverTo(removed);
+        Ensemble.handOverTo(removed);
         loads.addCounters(ensemble.member(1), ensemble.member(2)).awaitProgress();
         StockClient operator = loads.connect(ensemble.member(1));
 
@@ -136,7 +137,7 @@ final class HeldConnectionsTest extends OnTestbed {
         HangingDisk disk = testbed.closing(new HangingDisk(leader));
         ensemble.start();
         loads.addCounters(ensemble.member(1), ensemble.member(2));
-        Disruption.handOverTo(leader);
+        Ensemble.handOverTo(leader);
         loads.awaitProgress();
 
         StockClient writer = testbed.closing(StockClient.connect(ensemble.member(1)));

@@ -1,14 +1,15 @@
 package io.quorate.acceptance.failover;
 
-import static io.quorate.acceptance.failover.Disruption.FREEZE;
-import static io.quorate.acceptance.failover.Disruption.HANDOVER;
-import static io.quorate.acceptance.failover.Disruption.KILL;
-import static io.quorate.acceptance.failover.Disruption.PARTITION;
-import static io.quorate.acceptance.failover.Disruption.STOP;
+import static io.quorate.acceptance.harness.Fault.FREEZE;
+import static io.quorate.acceptance.harness.Fault.HANDOVER;
+import static io.quorate.acceptance.harness.Fault.KILL;
+import static io.quorate.acceptance.harness.Fault.PARTITION;
+import static io.quorate.acceptance.harness.Fault.STOP;
 
 import io.quorate.acceptance.Agreement;
 import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Fault;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import java.util.Collections;
@@ -28,12 +29,12 @@ final class LeaderChangesTest extends OnTestbed {
     @Test
     @Tag("long")
     void clientsNoticeNoneOfAHundredChanges() throws Exception {
-        List<Disruption> ten =
+        List<Fault> ten =
                 List.of(STOP, KILL, HANDOVER, FREEZE, HANDOVER, KILL, STOP, HANDOVER, PARTITION, HANDOVER);
         survive(Collections.nCopies(10, ten).stream().flatMap(List::stream).toList());
     }
 
-    private void survive(List<Disruption> changes) throws Exception {
+    private void survive(List<Fault> changes) throws Exception {
         Ensemble ensemble = testbed.proxiedEnsemble(3, Load.settings(Map.of()));
         Member first = ensemble.member(1);
         Member second = ensemble.member(2);

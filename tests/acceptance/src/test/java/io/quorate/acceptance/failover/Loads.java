@@ -1,6 +1,7 @@
 package io.quorate.acceptance.failover;
 
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Fault;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
@@ -40,10 +41,10 @@ final class Loads {
     }
 
     /// Makes `victim` the leader before each change, so that no other server is stopped or cut off.
-    void survive(List<Disruption> changes, Ensemble ensemble, Member victim) {
+    void survive(List<Fault> changes, Ensemble ensemble, Member victim) {
         awaitProgress();
-        for (Disruption change : changes) {
-            Disruption.handOverTo(victim);
+        for (Fault change : changes) {
+            Ensemble.handOverTo(victim);
             awaitProgress();
             change.replace(victim, ensemble, this::awaitProgress);
             ensemble.awaitServing();

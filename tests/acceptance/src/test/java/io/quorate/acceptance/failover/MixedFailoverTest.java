@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import io.quorate.acceptance.Agreement;
 import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Fault;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
@@ -96,7 +97,7 @@ final class MixedFailoverTest extends OnTestbed {
         Ensemble ensemble =
                 ensemble(List.of(QUORATE, APACHE, QUORATE), Map.of()).startLedBy(3);
         loads.addCounters(ensemble.member(1));
-        loads.survive(List.of(Disruption.HANDOVER, Disruption.STOP), ensemble, ensemble.member(3));
+        loads.survive(List.of(Fault.HANDOVER, Fault.STOP), ensemble, ensemble.member(3));
         finish(ensemble);
     }
 
@@ -111,7 +112,7 @@ final class MixedFailoverTest extends OnTestbed {
                 ensemble.awaitServing();
                 try (var session = new RawSession(ensemble.member(2), Load.SESSION_MILLIS)) {
                     Future<?> client = threads.submit(() -> writeAndSyncUntilClosed(session));
-                    Disruption.handOverTo(ensemble.member(round % 2 == 0 ? 1 : 3));
+                    Ensemble.handOverTo(ensemble.member(round % 2 == 0 ? 1 : 3));
                     client.get();
                 }
             }

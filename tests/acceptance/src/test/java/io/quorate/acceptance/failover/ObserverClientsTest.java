@@ -3,6 +3,7 @@ package io.quorate.acceptance.failover;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Fault;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import java.util.Collections;
@@ -21,22 +22,22 @@ final class ObserverClientsTest extends OnTestbed {
 
     @Test
     void aLatchKeepsItsLeaderThroughARollingRestartOfTheVoters() throws Exception {
-        restartVoters(ensemble().start(), Disruption.STOP);
+        restartVoters(ensemble().start(), Fault.STOP);
     }
 
     @Test
     @Tag("long")
     void andThroughACrashOfEachVoter() throws Exception {
-        restartVoters(ensemble().asProcesses().start(), Disruption.KILL);
+        restartVoters(ensemble().asProcesses().start(), Fault.KILL);
     }
 
     /// As each voter has its turn, at least one of them leads at that time.
-    private void restartVoters(Ensemble ensemble, Disruption disruption) throws Exception {
+    private void restartVoters(Ensemble ensemble, Fault fault) throws Exception {
         List<Member> observers = ensemble.members().subList(3, 5);
         Loads loads = new Loads(testbed).add(new CuratorLoad(observers)).addCounters(observers, Integer.BYTES);
         for (Member voter : ensemble.members().subList(0, 3)) {
             loads.awaitProgress();
-            disruption.hit(voter, ensemble, loads::awaitProgress);
+            fault.hit(voter, ensemble, loads::awaitProgress);
             ensemble.awaitServing();
         }
         loads.finish();

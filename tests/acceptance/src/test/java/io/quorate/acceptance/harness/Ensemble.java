@@ -1,9 +1,13 @@
 package io.quorate.acceptance.harness;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -199,6 +203,23 @@ public final class Ensemble implements AutoCloseable {
         return running().stream().filter(member -> member != leader).toList();
     }
 
+    /// The leader, or the follower with the lowest id. Blocks until there is a leader.
+    public Member inRole(Mode role) {
+        return role == Mode.LEADER ? leader() : followers().getFirst();
+    }
+
+    /// Asks for a handover until `successor` leads. A leader refuses while the successor is not in sync.
+    public static void handOverTo(Member successor) {
+        Eventually.passes(successor + " takes over", () -> {
+            HttpResponse<String> response =
+                    Http.send(Http.request(successor.adminPort(), "/commands/leader_change?server=" + successor.id())
+                            .header("Authorization", "digest operator:secret")
+                            .POST(BodyPublishers.noBody()));
+            assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+            assertThat(successor.mode()).contains(Mode.LEADER);
+        });
+    }
+
     public List<Member> allExcept(Member excluded) {
         return members.stream().filter(member -> member != excluded).toList();
     }
@@ -215,6 +236,10 @@ public final class Ensemble implements AutoCloseable {
 
     /// Kills all servers at the same time.
     public void killAll() {
+        kill(members);
+    }
+
+    static void kill(List<Member> members) {
         members.forEach(Member::killWithoutWaiting);
         members.forEach(Member::kill);
     }

@@ -8,5 +8,6 @@ public final class HangingDisk extends FlushFaults {
     public HangingDisk(Member member) {
         super(member.directory());
         preloadEnvironment().forEach(member::setEnvironment);
+        member.attach(this);
     }
 }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -51,6 +52,8 @@ public final class Member {
     private final Map<String, String> properties = new HashMap<>();
     private Path dataDirectory;
     private @Nullable RunningServer server;
+    private @Nullable HangingDisk disk;
+    private @Nullable Path release;
     private boolean forked = ALL_FORKED;
     private boolean changedFlavor;
 
@@ -192,6 +195,19 @@ public final class Member {
         environment.put(variable, value);
     }
 
+    void attach(HangingDisk disk) {
+        this.disk = disk;
+    }
+
+    HangingDisk disk() {
+        return Objects.requireNonNull(disk, "create a HangingDisk for the server before its start");
+    }
+
+    /// Replaces this build with the release of Quorate that is unpacked in `home`, from the next start on.
+    public void useRelease(Path home) {
+        release = home;
+    }
+
     public void start() {
         start(flavor);
     }
@@ -199,7 +215,9 @@ public final class Member {
     public void start(Flavor flavor) {
         requireStopped();
         changedFlavor |= flavor != this.flavor;
-        if (forked || !environment.isEmpty() || !flavor.canBeEmbedded()) {
+        if (release != null && flavor == Flavor.QUORATE) {
+            startFrom(release);
+        } else if (forked || !environment.isEmpty() || !flavor.canBeEmbedded()) {
             fork(flavor, flavor.command(config()));
         } else {
             server = new EmbeddedServer(flavor, config(), log(), propertiesFor(flavor));

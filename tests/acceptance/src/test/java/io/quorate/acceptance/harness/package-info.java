@@ -6,9 +6,10 @@
 /// io.quorate.acceptance.harness.Member#asProcess}: Quorate then runs from the archive through `zkServer.sh`, and
 /// ZooKeeper from its main class.
 ///
-/// A test can kill or freeze a server, corrupt its files ({@link io.quorate.acceptance.harness.DataFiles}), fill
-/// its disk ({@link io.quorate.acceptance.harness.Volume}), and cut or slow its connections ({@link
-/// io.quorate.acceptance.harness.EnsembleProxies}).
+/// {@link io.quorate.acceptance.harness.Fault} lists the faults of processes, links and disks, and
+/// {@link io.quorate.acceptance.harness.FileFault} the damage in files. Add a new fault there. A test can also fill a
+/// disk ({@link io.quorate.acceptance.harness.Volume}), or control single connections
+/// ({@link io.quorate.acceptance.harness.EnsembleProxies}).
 ///
 /// The package needs `tar`, `bash` and the archive of the module `dist`. It uses only loopback.
 ///

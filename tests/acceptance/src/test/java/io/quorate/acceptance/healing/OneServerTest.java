@@ -9,12 +9,14 @@ import io.quorate.acceptance.Flood;
 import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.FileFault;
+import io.quorate.acceptance.harness.FileFault.Harm;
+import io.quorate.acceptance.harness.FileFault.Target;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
-import io.quorate.acceptance.healing.Fault.Target;
 import io.quorate.acceptance.secure.QuorumTls;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
@@ -46,42 +48,42 @@ final class OneServerTest extends OnTestbed {
     }
 
     static Stream<Arguments> matrix() {
-        return Fault.all().stream()
+        return FileFault.all().stream()
                 .flatMap(fault -> Stream.of(Mode.FOLLOWER, Mode.LEADER).map(role -> Arguments.of(fault, role)));
     }
 
-    static List<Fault> ofTheHistory() {
+    static List<FileFault> ofTheHistory() {
         return List.of(
-                new Fault(Harm.FLIPPED_BIT, Target.NEWEST_LOG),
-                new Fault(Harm.MISSING_FILE, Target.OLDER_LOG),
-                new Fault(Harm.TRUNCATION, Target.ONLY_SNAPSHOT),
-                new Fault(Harm.ZEROED_BLOCK, Target.ACCEPTED_EPOCH),
-                new Fault(Harm.MISSING_FILE, Target.ALL_LOGS),
-                Fault.EMPTY_DIRECTORY);
+                new FileFault(Harm.FLIPPED_BIT, Target.NEWEST_LOG),
+                new FileFault(Harm.MISSING_FILE, Target.OLDER_LOG),
+                new FileFault(Harm.TRUNCATION, Target.NEWEST_SNAPSHOT),
+                new FileFault(Harm.ZEROED_BLOCK, Target.ACCEPTED_EPOCH),
+                new FileFault(Harm.MISSING_FILE, Target.ALL_LOGS),
+                FileFault.EMPTY_DIRECTORY);
     }
 
     @Test
     void aLeaderWithAFlippedBitInItsLogHealsAtItsStart() throws Exception {
-        aStoppedServerHealsAtItsStart(new Fault(Harm.FLIPPED_BIT, Target.NEWEST_LOG), Mode.LEADER);
+        aStoppedServerHealsAtItsStart(new FileFault(Harm.FLIPPED_BIT, Target.NEWEST_LOG), Mode.LEADER);
     }
 
     @Test
     void aFollowerThatHasLostAllFilesRejoins() throws Exception {
-        aStoppedServerHealsAtItsStart(Fault.EMPTY_DIRECTORY, Mode.FOLLOWER);
+        aStoppedServerHealsAtItsStart(FileFault.EMPTY_DIRECTORY, Mode.FOLLOWER);
     }
 
     @Test
     void aFollowerFindsTheDamageInItsOnlySnapshotWhileItRuns() throws Exception {
-        aRunningServerFindsTheDamage(new Fault(Harm.ZEROED_BLOCK, Target.ONLY_SNAPSHOT), Mode.FOLLOWER);
+        aRunningServerFindsTheDamage(new FileFault(Harm.ZEROED_BLOCK, Target.NEWEST_SNAPSHOT), Mode.FOLLOWER);
     }
 
     @ParameterizedTest
     @MethodSource("matrix")
     @Tag("long")
-    void aStoppedServerHealsAtItsStart(Fault fault, Mode role) throws Exception {
+    void aStoppedServerHealsAtItsStart(FileFault fault, Mode role) throws Exception {
         Ensemble ensemble = files.ensemble(testbed, ALL_QUORATE, Map.of()).start();
         Load load = testbed.closing(new Load(ensemble));
-        Member victim = inRole(ensemble, role);
+        Member victim = ensemble.inRole(role);
         damageAndRestart(victim, victim.data(), fault, load);
         // From here on, each election and each write needs the healed server.
         Eventually.holds(victim + " may vote", () -> !victim.ask("cond").contains("rejoining"));
@@ -94,10 +96,10 @@ final class OneServerTest extends OnTestbed {
     @ParameterizedTest
     @MethodSource("matrix")
     @Tag("long")
-    void aRunningServerFindsTheDamage(Fault fault, Mode role) throws Exception {
+    void aRunningServerFindsTheDamage(FileFault fault, Mode role) throws Exception {
         Ensemble ensemble = files.ensemble(testbed, ALL_QUORATE, FAST_CHECK).start();
         Load load = testbed.closing(new Load(ensemble));
-        Member victim = inRole(ensemble, role);
+        Member victim = ensemble.inRole(role);
         if (fault.target() == Target.NEWEST_LOG) {
             // Each flush rewrites the last block, which would undo the damage in a short log.
             Flood.createThrough(List.of(victim), "/several-blocks", 200);
@@ -120,7 +122,7 @@ final class OneServerTest extends OnTestbed {
     @ParameterizedTest
     @MethodSource("ofTheHistory")
     @Tag("long")
-    void withADataLogDirTlsAndLargeValues(Fault fault) throws Exception {
+    void withADataLogDirTlsAndLargeValues(FileFault fault) throws Exception {
         Ensemble ensemble = QuorumTls.configure(files.ensemble(testbed, ALL_QUORATE, Map.of("sslQuorum", "true")));
         Member victim = ensemble.member(1);
         DataFiles log = PreparedFiles.separateLog(victim);
@@ -137,7 +139,7 @@ final class OneServerTest extends OnTestbed {
     @ParameterizedTest
     @MethodSource("ofTheHistory")
     @Tag("long")
-    void underALeaderThatIsZooKeeper(Fault fault) throws Exception {
+    void underALeaderThatIsZooKeeper(FileFault fault) throws Exception {
         Ensemble ensemble =
                 files.ensemble(testbed, List.of(QUORATE, APACHE, APACHE), Map.of("admin.enableServer", "true"));
         Member victim = ensemble.member(1);
@@ -154,8 +156,8 @@ final class OneServerTest extends OnTestbed {
     void aHealedDirectoryOpensInZooKeeper() throws Exception {
         Ensemble ensemble = files.ensemble(testbed, ALL_QUORATE, Map.of()).start();
         Load load = testbed.closing(new Load(ensemble));
-        Member victim = inRole(ensemble, Mode.FOLLOWER);
-        damageAndRestart(victim, victim.data(), new Fault(Harm.FLIPPED_BIT, Target.OLDER_LOG), load);
+        Member victim = ensemble.inRole(Mode.FOLLOWER);
+        damageAndRestart(victim, victim.data(), new FileFault(Harm.FLIPPED_BIT, Target.OLDER_LOG), load);
         TreeImage image = load.finish();
         victim.stop();
         victim.start(APACHE);
@@ -163,11 +165,7 @@ final class OneServerTest extends OnTestbed {
         assertThat(TreeImage.through(victim).differences(image)).isEmpty();
     }
 
-    private static Member inRole(Ensemble ensemble, Mode role) {
-        return role == Mode.LEADER ? ensemble.leader() : ensemble.followers().getFirst();
-    }
-
-    private static void damageAndRestart(Member victim, DataFiles log, Fault fault, Load load) throws Exception {
+    private static void damageAndRestart(Member victim, DataFiles log, FileFault fault, Load load) throws Exception {
         victim.kill();
         Path _ = fault.applyTo(victim.data(), log);
         load.awaitProgress();

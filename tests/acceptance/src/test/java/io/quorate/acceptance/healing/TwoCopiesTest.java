@@ -8,10 +8,12 @@ import io.quorate.acceptance.Flood;
 import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.FileFault;
+import io.quorate.acceptance.harness.FileFault.Harm;
+import io.quorate.acceptance.harness.FileFault.Target;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.Testbed;
-import io.quorate.acceptance.healing.Fault.Target;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,7 +48,7 @@ final class TwoCopiesTest extends OnTestbed {
 
     @Test
     void aServerWithAnEmptyDirectoryDoesNotElectOneThatIsBehind() throws Exception {
-        theOnlyOtherCopyIsDown(Fault.EMPTY_DIRECTORY);
+        theOnlyOtherCopyIsDown(FileFault.EMPTY_DIRECTORY);
     }
 
     @Test
@@ -54,7 +56,7 @@ final class TwoCopiesTest extends OnTestbed {
         Ensemble ensemble = newEnsemble();
         TreeImage _ = writeWithoutTheThird(ensemble);
         List<Member> victims = ensemble.allExcept(ensemble.member(3));
-        Map<Path, Integer> before = damage(victims, new Fault(Harm.FLIPPED_BIT, Target.NEWEST_LOG));
+        Map<Path, Integer> before = damage(victims, new FileFault(Harm.FLIPPED_BIT, Target.NEWEST_LOG));
         for (Member victim : victims) {
             // A damaged server waits this long for a quorum before it ends.
             victim.configure("initLimit=1");
@@ -73,9 +75,9 @@ final class TwoCopiesTest extends OnTestbed {
     }
 
     @ParameterizedTest
-    @MethodSource("io.quorate.acceptance.healing.Fault#all")
+    @MethodSource("io.quorate.acceptance.harness.FileFault#all")
     @Tag("long")
-    void theOnlyOtherCopyIsDown(Fault fault) throws Exception {
+    void theOnlyOtherCopyIsDown(FileFault fault) throws Exception {
         Ensemble ensemble = newEnsemble();
         TreeImage acknowledged = writeWithoutTheThird(ensemble);
         Member victim = ensemble.member(2);
@@ -92,9 +94,9 @@ final class TwoCopiesTest extends OnTestbed {
     }
 
     @ParameterizedTest
-    @MethodSource("io.quorate.acceptance.healing.Fault#all")
+    @MethodSource("io.quorate.acceptance.harness.FileFault#all")
     @Tag("long")
-    void bothCopiesAreDamaged(Fault fault) throws Exception {
+    void bothCopiesAreDamaged(FileFault fault) throws Exception {
         Ensemble ensemble = newEnsemble();
         TreeImage acknowledged = writeWithoutTheThird(ensemble);
         List<Member> victims = ensemble.allExcept(ensemble.member(3));
@@ -166,7 +168,7 @@ final class TwoCopiesTest extends OnTestbed {
     }
 
     /// Returns the checksums of the damaged files.
-    private static Map<Path, Integer> damage(List<Member> victims, Fault fault) throws IOException {
+    private static Map<Path, Integer> damage(List<Member> victims, FileFault fault) throws IOException {
         for (Member victim : victims) {
             fault.applyTo(victim.data(), victim.data());
         }

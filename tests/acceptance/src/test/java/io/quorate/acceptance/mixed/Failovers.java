@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.Agreement;
 import io.quorate.acceptance.ApacheReader;
 import io.quorate.acceptance.TreeImage;
-import io.quorate.acceptance.failover.Disruption;
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Fault;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
@@ -47,7 +47,7 @@ final class Failovers {
         try (StockClient client = StockClient.connect(ensemble.connectString(), 60_000)) {
             String kept = client.create("/outlives-leaders", CreateMode.EPHEMERAL);
             for (int i = 0; i < 2; i++) {
-                Disruption.KILL.hit(ensemble.leader(), ensemble, () -> goesOn(client, kept));
+                Fault.KILL.hit(ensemble.leader(), ensemble, () -> goesOn(client, kept));
                 ensemble.awaitServing();
             }
         }
@@ -57,7 +57,7 @@ final class Failovers {
         try (StockClient client = StockClient.connect(ensemble.connectString(), 60_000)) {
             String kept = client.create("/outlives-servers", CreateMode.EPHEMERAL);
             for (Member member : ensemble.members()) {
-                Disruption.STOP.hit(member, ensemble, () -> goesOn(client, kept));
+                Fault.STOP.hit(member, ensemble, () -> goesOn(client, kept));
                 ensemble.awaitServing();
             }
         }

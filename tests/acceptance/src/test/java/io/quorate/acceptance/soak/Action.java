@@ -1,47 +1,60 @@
 package io.quorate.acceptance.soak;
 
+import io.quorate.acceptance.harness.Fault;
+import io.quorate.acceptance.harness.Fault.Stops;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
 /// What a step does. {@link Steps} carries it out.
-enum Action {
-    UPGRADE(Stops.ALL),
-    POWER_FAILURE(Stops.ALL),
-    ENSEMBLE_RESTORE(Stops.ALL),
+sealed interface Action {
+    String name();
 
-    KILL(Stops.THE_TARGET),
-    RESTART(Stops.THE_TARGET),
-    FREEZE(Stops.NOT_THE_LONG_LIVED),
-    NO_QUORUM(Stops.NOT_THE_LONG_LIVED),
+    /// Whose processes the action may end. An action that stops all belongs to the opening.
+    Stops stops();
 
-    PARTITION(Stops.NOT_THE_LONG_LIVED),
-    CANNOT_SEND(Stops.NOT_THE_LONG_LIVED),
-    CANNOT_RECEIVE(Stops.NOT_THE_LONG_LIVED),
-    RESETS(Stops.NOT_THE_LONG_LIVED),
-    SLOW_LINKS(Stops.NOT_THE_LONG_LIVED),
-    CLIENTS_CUT_OFF(Stops.NOT_THE_LONG_LIVED),
-    SESSION_EXPIRY(Stops.NOT_THE_LONG_LIVED),
+    record Injection(Fault fault) implements Action {
+        @Override
+        public String name() {
+            return fault.name();
+        }
 
-    HANGING_DISK(Stops.NOT_THE_LONG_LIVED),
-    SLOW_DISK(Stops.NOT_THE_LONG_LIVED),
-    DAMAGED_FILE(Stops.THE_TARGET),
-    LOST_DISK(Stops.THE_TARGET),
-
-    FIVE_SERVERS(Stops.THE_TARGET),
-    OBSERVER(Stops.NOT_THE_LONG_LIVED),
-    BACKUP(Stops.NOT_THE_LONG_LIVED),
-    SNAPSHOT_RESTORE(Stops.NOT_THE_LONG_LIVED);
-
-    /// Whose processes an action may end.
-    enum Stops {
-        /// Such an action belongs to the opening.
-        ALL,
-        /// The target must not be the long-lived server.
-        THE_TARGET,
-        /// The target may be any server.
-        NOT_THE_LONG_LIVED
+        @Override
+        public Stops stops() {
+            return fault.stops();
+        }
     }
 
-    final Stops stops;
+    /// Work that takes more than one fault. Spare servers do not count as stopped.
+    enum Operation implements Action {
+        UPGRADE(Stops.ALL),
+        ENSEMBLE_RESTORE(Stops.ALL),
+        SESSION_EXPIRY(Stops.NONE),
+        DAMAGED_FILE(Stops.TARGET),
+        FIVE_SERVERS(Stops.TARGET),
+        OBSERVER(Stops.NONE),
+        BACKUP(Stops.NONE),
+        SNAPSHOT_RESTORE(Stops.NONE);
 
-    Action(Stops stops) {
-        this.stops = stops;
+        private final Stops stops;
+
+        Operation(Stops stops) {
+            this.stops = stops;
+        }
+
+        @Override
+        public Stops stops() {
+            return stops;
+        }
+    }
+
+    /// The upgrade, the faults, and the other operations.
+    static List<Action> all() {
+        var all = new ArrayList<Action>(List.of(Operation.values()));
+        // Each step begins with a handover, and a split of three servers is a partition.
+        Set<Fault> faults = EnumSet.complementOf(EnumSet.of(Fault.HANDOVER, Fault.SPLIT));
+        all.addAll(1, faults.stream().map(Injection::new).toList());
+        return all;
     }
 }

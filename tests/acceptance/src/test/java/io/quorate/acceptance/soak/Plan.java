@@ -1,12 +1,12 @@
 package io.quorate.acceptance.soak;
 
+import io.quorate.acceptance.harness.Fault.Stops;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
 /// The steps that a seed chooses.
 final class Plan {
@@ -27,7 +27,7 @@ final class Plan {
     record Step(Action action, int target, int leader, Duration time) {
         @Override
         public String toString() {
-            return "%s (target %d, leader %d, %d ms)".formatted(action, target, leader, time.toMillis());
+            return "%s (target %d, leader %d, %d ms)".formatted(action.name(), target, leader, time.toMillis());
         }
     }
 
@@ -43,16 +43,16 @@ final class Plan {
 
     /// The steps that stop all servers. The first one needs servers of the last release.
     List<Step> opening() {
-        return Stream.of(Action.values())
-                .filter(action -> action.stops == Action.Stops.ALL)
+        return Action.all().stream()
+                .filter(action -> action.stops() == Stops.ALL)
                 .map(this::step)
                 .toList();
     }
 
     /// Each of the other actions once, in a random order.
     List<Step> nextRound() {
-        var steps = new ArrayList<>(Stream.of(Action.values())
-                .filter(action -> action.stops != Action.Stops.ALL)
+        var steps = new ArrayList<>(Action.all().stream()
+                .filter(action -> action.stops() != Stops.ALL)
                 .map(this::step)
                 .toList());
         Collections.shuffle(steps, random);
@@ -61,11 +61,15 @@ final class Plan {
 
     private Step step(Action action) {
         Duration time = Duration.ofMillis(random.nextInt(MIN_MILLIS, MAX_MILLIS));
-        if (action == Action.OBSERVER) {
+        if (action == Action.Operation.OBSERVER) {
             // So it leads, observes and follows in each round.
             return new Step(action, longLived, longLived, time);
         }
-        int target = action.stops == Action.Stops.THE_TARGET ? anyServerExcept(longLived) : anyServer();
+        int target = switch (action.stops()) {
+            case TARGET -> anyServerExcept(longLived);
+            case OTHERS -> longLived;
+            case NONE, ALL -> anyServer();
+        };
         return new Step(action, target, random.nextBoolean() ? target : anyServerExcept(target), time);
     }
 

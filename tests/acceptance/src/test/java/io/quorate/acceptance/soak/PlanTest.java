@@ -2,6 +2,7 @@ package io.quorate.acceptance.soak;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.harness.Fault.Stops;
 import io.quorate.acceptance.soak.Plan.Step;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,8 +22,8 @@ final class PlanTest {
 
         assertThat(steps)
                 .extracting(Step::action)
-                .startsWith(Action.UPGRADE)
-                .containsExactlyInAnyOrder(Action.values());
+                .startsWith(Action.Operation.UPGRADE)
+                .containsExactlyInAnyOrderElementsOf(Action.all());
     }
 
     @Test
@@ -30,10 +31,9 @@ final class PlanTest {
         for (int seed = 0; seed < 20; seed++) {
             var plan = new Plan(seed);
             for (Step step : plan.nextRound()) {
-                assertThat(step.action().stops).isNotEqualTo(Action.Stops.ALL);
                 assertThat(step.target()).isBetween(1, Plan.FOUNDERS);
-                assertThat(step.action().stops == Action.Stops.THE_TARGET && step.target() == plan.longLived())
-                        .isFalse();
+                assertThat(step.action().stops())
+                        .isIn(Stops.NONE, step.target() == plan.longLived() ? Stops.OTHERS : Stops.TARGET);
             }
         }
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.Agreement;
 import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Fault;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
@@ -98,6 +99,25 @@ final class Servers {
     void stop(Member member) {
         release(member);
         member.stop();
+        assertCleanExit(member);
+    }
+
+    /// See {@link Fault#hit}.
+    void hit(Fault fault, Member target, Runnable meanwhile) {
+        // A fault affects only the running servers, so it would overlook one that has exited.
+        assertThat(ensemble.running()).as("running servers").containsAll(expected);
+        List<Member> stopped = fault.stops().select(target, ensemble);
+        stopped.forEach(this::release);
+        fault.hit(target, ensemble, () -> {
+            if (fault == Fault.STOP) {
+                assertCleanExit(target);
+            }
+            meanwhile.run();
+        });
+        expected.addAll(stopped);
+    }
+
+    private static void assertCleanExit(Member member) {
         assertThat(member.exitCode())
                 .as("the exit code of %s after TERM", member)
                 .isIn(CLEAN_EXITS);

@@ -3,9 +3,11 @@ package io.quorate.acceptance.soak;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.TreeImage;
-import io.quorate.acceptance.failover.Disruption;
 import io.quorate.acceptance.harness.DataFiles;
+import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.EnsembleProxies;
+import io.quorate.acceptance.harness.Fault;
+import io.quorate.acceptance.harness.FileFault;
 import io.quorate.acceptance.harness.HangingDisk;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
@@ -14,9 +16,7 @@ import io.quorate.acceptance.load.Load;
 import io.quorate.acceptance.soak.Plan.Step;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Srvr;
-import io.quorate.harness.TcpProxy;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,6 @@ final class Steps {
     final Load load;
     final Backups backups;
     private final EnsembleProxies proxies;
-    private final List<HangingDisk> disks;
 
     /// Starts the founders and the clients.
     ///
@@ -37,7 +36,7 @@ final class Steps {
     Steps(Testbed testbed, Servers servers, Path home) throws Exception {
         this.servers = servers;
         proxies = servers.ensemble.proxies();
-        disks = servers.founders().stream().map(HangingDisk::new).toList();
+        servers.founders().forEach(member -> testbed.closing(new HangingDisk(member)));
         backups = new Backups(testbed, servers);
         servers.founders().forEach(member -> servers.startFrom(home, member));
         servers.ensemble.awaitServing();
@@ -58,8 +57,8 @@ final class Steps {
 
     void perform(Step step) throws Exception {
         Member target = servers.ensemble.member(step.target());
-        if (step.action() != Action.UPGRADE) {
-            Disruption.handOverTo(servers.ensemble.member(step.leader()));
+        if (step.action() != Action.Operation.UPGRADE) {
+            Ensemble.handOverTo(servers.ensemble.member(step.leader()));
         }
         Runnable lasting = () -> load.runFor(step.time());
         // The other servers must go on without the target.
@@ -67,74 +66,36 @@ final class Steps {
             servers.awaitWriteThrough(servers.except(target));
             lasting.run();
         };
-        HangingDisk disk = disks.get(step.target() - 1);
         switch (step.action()) {
-            case UPGRADE -> upgrade(step.target() == step.leader(), lasting);
-            case POWER_FAILURE -> {
-                servers.killAll();
-                servers.founders().forEach(servers::start);
-            }
-            case ENSEMBLE_RESTORE -> restoreEnsemble();
-            case KILL -> {
-                servers.kill(target);
-                without.run();
-                servers.start(target);
-            }
-            case RESTART -> {
-                servers.stop(target);
-                without.run();
-                servers.start(target);
-            }
-            case NO_QUORUM -> {
-                List<Member> others = servers.except(servers.longLived);
-                others.forEach(servers::kill);
-                lasting.run();
-                others.forEach(servers::start);
-            }
-            case FREEZE -> Disruption.FREEZE.hit(target, servers.ensemble, without);
-            case PARTITION -> Disruption.PARTITION.hit(target, servers.ensemble, without);
-            case CANNOT_SEND -> Disruption.CANNOT_SEND.hit(target, servers.ensemble, without);
-            case CANNOT_RECEIVE -> Disruption.CANNOT_RECEIVE.hit(target, servers.ensemble, without);
-            case RESETS -> Disruption.RESETS.hit(target, servers.ensemble, lasting);
-            case SLOW_LINKS -> Disruption.SLOW_LINKS.hit(target, servers.ensemble, lasting);
-            case CLIENTS_CUT_OFF -> {
-                // The target carries out requests whose replies never arrive.
-                proxies.toClients(target).stall(TcpProxy.Direction.TO_CLIENT);
-                lasting.run();
-                proxies.toClients(target).disconnect();
-                load.awaitProgress();
-            }
-            case SESSION_EXPIRY -> load.expireFragileClient();
-            case HANGING_DISK -> {
-                disk.hang();
-                without.run();
-                disk.resume();
-            }
-            case SLOW_DISK -> {
-                disk.slowDown();
-                lasting.run();
-                disk.resume();
-            }
-            case DAMAGED_FILE -> {
+            case Action.Injection(Fault fault) ->
+                inject(fault, target, fault.effect() == Fault.Effect.TARGET_FAILS ? without : lasting);
+            case Action.Operation.UPGRADE -> upgrade(step.target() == step.leader(), lasting);
+            case Action.Operation.ENSEMBLE_RESTORE -> restoreEnsemble();
+            case Action.Operation.SESSION_EXPIRY -> load.expireFragileClient();
+            case Action.Operation.DAMAGED_FILE -> {
                 servers.kill(target);
                 damage(target.data(), step.time().toMillis());
                 without.run();
                 servers.start(target);
             }
-            case LOST_DISK -> {
-                servers.kill(target);
-                Testbed.remove(target.versionTwo());
-                without.run();
-                servers.start(target);
-            }
-            case FIVE_SERVERS -> growAndShrink(target, without);
-            case OBSERVER -> observe(target, lasting);
-            case BACKUP -> backUpAndRestoreACopy(lasting);
-            case SNAPSHOT_RESTORE -> restoreSnapshot(target);
+            case Action.Operation.FIVE_SERVERS -> growAndShrink(target, without);
+            case Action.Operation.OBSERVER -> observe(target, lasting);
+            case Action.Operation.BACKUP -> backUpAndRestoreACopy(lasting);
+            case Action.Operation.SNAPSHOT_RESTORE -> restoreSnapshot(target);
         }
-        proxies.heal();
         servers.ensemble.awaitServing();
         load.awaitProgress();
+    }
+
+    private void inject(Fault fault, Member target, Runnable meanwhile) {
+        servers.hit(fault, target, () -> {
+            meanwhile.run();
+            if (fault == Fault.LOST_REPLIES) {
+                // Otherwise the proxy would deliver the replies when the fault ends.
+                proxies.toClients(target).disconnect();
+                load.awaitProgress();
+            }
+        });
     }
 
     /// Follows `docs/upgrading.md`, but may also begin with the leader.
@@ -163,18 +124,15 @@ final class Steps {
 
     /// Flips a bit in the newest log, the newest snapshot or an epoch file.
     private static void damage(DataFiles files, long choice) throws IOException {
-        List<DataFiles.LogRecord> records = files.logs().isEmpty()
-                ? List.of()
-                : DataFiles.records(files.logs().getLast());
+        boolean hasRecords = !files.logs().isEmpty()
+                && DataFiles.records(files.logs().getLast()).size() > 2;
+        FileFault.Target file = FileFault.Target.NEWEST_SNAPSHOT;
         if (choice % 3 == 0) {
-            Path _ = DataFiles.flip(files.acceptedEpoch(), 0);
-        } else if (choice % 3 == 1 && records.size() > 2) {
-            DataFiles.LogRecord middle = records.get(records.size() / 2);
-            Path _ = DataFiles.flip(middle.file(), middle.entry());
-        } else {
-            Path snapshot = files.snapshots().getLast();
-            Path _ = DataFiles.flip(snapshot, (int) (Files.size(snapshot) / 2));
+            file = FileFault.Target.ACCEPTED_EPOCH;
+        } else if (choice % 3 == 1 && hasRecords) {
+            file = FileFault.Target.NEWEST_LOG;
         }
+        Path _ = new FileFault(FileFault.Harm.FLIPPED_BIT, file).applyTo(files, files);
     }
 
     /// Five servers lose two, and a server that is removed leads until then.
@@ -188,7 +146,7 @@ final class Steps {
         lost.forEach(servers::start);
         servers.ensemble.awaitServing();
         servers.assertSameDigests();
-        Disruption.handOverTo(servers.spares().getLast());
+        Ensemble.handOverTo(servers.spares().getLast());
         servers.leave(servers.spares());
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.ApacheReader;
 import io.quorate.acceptance.ApacheReader.Restored;
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Fault;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.model.Zxid;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,17 +46,15 @@ final class StormTest extends OnTestbed {
 
     @Test
     void oneHistoryExplainsWhatClientsOfThreeServersAreToldInAStorm() throws Exception {
-        storm(
-                3,
-                1,
-                List.of(
-                        Fault.THE_LEADER_IS_KILLED,
-                        Fault.THE_LEADER_IS_CUT_OFF,
-                        Fault.CONNECTIONS_BREAK_IN_THE_MIDDLE_OF_MESSAGES,
-                        Fault.THE_LEADER_IS_FROZEN,
-                        Fault.THE_LEADER_CANNOT_SEND,
-                        Fault.CLIENTS_ARE_CUT_OFF_AND_COME_BACK,
-                        Fault.ALL_ARE_KILLED));
+        Stream<Fault> faults = Stream.of(
+                Fault.KILL,
+                Fault.PARTITION,
+                Fault.RESETS,
+                Fault.FREEZE,
+                Fault.CANNOT_SEND,
+                Fault.CLIENTS_CUT_OFF,
+                Fault.POWER_FAILURE);
+        storm(3, 1, faults.map(Step::atLeader).toList());
     }
 
     @ParameterizedTest
@@ -65,25 +65,25 @@ final class StormTest extends OnTestbed {
     }
 
     /// Rounds of all faults, each round in a random order.
-    private static List<Fault> randomFaults(int seed, int count) {
+    private static List<Step> randomFaults(int seed, int count) {
         RandomGenerator random = new RandomStreams(seed).stream("troubles");
-        var faults = new ArrayList<Fault>();
+        var faults = new ArrayList<Step>();
         while (faults.size() < count) {
-            var round = new ArrayList<>(List.of(Fault.values()));
+            var round = new ArrayList<>(Step.ALL);
             Collections.shuffle(round, random);
             faults.addAll(round);
         }
         return faults.subList(0, count);
     }
 
-    private void storm(int servers, int seed, List<Fault> faults) throws Exception {
+    private void storm(int servers, int seed, List<Step> faults) throws Exception {
         Ensemble ensemble =
                 testbed.proxiedEnsemble(servers, SETTINGS).asProcesses().start();
         var txns = new CommittedTxns();
         StormClients clients = testbed.closing(new StormClients(ensemble, CLIENTS, new RandomStreams(seed)));
         clients.awaitProgress();
-        for (Fault fault : faults) {
-            fault.inject(ensemble, clients::awaitProgress);
+        for (Step step : faults) {
+            step.perform(ensemble, clients::awaitProgress);
             ensemble.proxies().heal();
             ensemble.awaitServing();
             clients.awaitProgress();

@@ -1,4 +1,4 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.healing;
 
 import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.DataFiles.LogRecord;

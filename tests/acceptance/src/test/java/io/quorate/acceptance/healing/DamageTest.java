@@ -1,8 +1,12 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.healing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.acceptance.Agreement;
+import io.quorate.acceptance.Flood;
+import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.Worker;
 import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
@@ -95,7 +99,7 @@ final class DamageTest {
     }
 
     @ParameterizedTest
-    @MethodSource("io.quorate.acceptance.Damage#all")
+    @MethodSource("io.quorate.acceptance.healing.Damage#all")
     void noDamageIsServed(Damage damage) throws Exception {
         Path file = damage.applyTo(victim.data());
         switch (damage.outcome()) {

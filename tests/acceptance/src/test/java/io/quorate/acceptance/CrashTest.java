@@ -3,9 +3,13 @@ package io.quorate.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Fault;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
+import io.quorate.acceptance.load.Writers;
 import io.quorate.harness.Eventually;
+import io.quorate.harness.Mode;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,49 +18,35 @@ import org.junit.jupiter.api.Test;
 /// write. Without the long profile, `StormTest` checks this.
 @Tag("long")
 final class CrashTest extends OnTestbed {
-    private enum Victim {
-        LEADER,
-        FOLLOWER,
-        ALL
-    }
-
     @Test
     void nothingAcknowledgedIsLostInALongStorm() throws Exception {
         // A small snapCount, so that the crashes also meet snapshots and log rolls.
         Ensemble ensemble = testbed.ensemble(3, Map.of("snapCount", "300", "preAllocSize", "64"))
                 .asProcesses()
                 .start();
-        var workload = testbed.closing(new Workload(ensemble, 3, Workload.UNTHROTTLED));
-        workload.awaitProgress();
+        // The writers keep few znodes, and a snapshot of those would be over before a kill can interrupt it.
+        Flood.createThrough(ensemble.members(), "/ballast", 1_000);
+        // Without a pause, a write is always in flight.
+        var writers = testbed.closing(new Writers(ensemble, 3, Duration.ZERO));
+        writers.awaitProgress();
         for (int round = 0; round < 100; round++) {
-            kill(ensemble, Victim.values()[round % Victim.values().length], workload);
-            workload.awaitProgress();
+            Member target = ensemble.inRole(round % 3 == 1 ? Mode.FOLLOWER : Mode.LEADER);
+            if (round % 3 == 2) {
+                Fault.POWER_FAILURE.hit(target, ensemble, () -> {});
+            } else {
+                Fault.KILL.hit(target, ensemble, writers::awaitProgress);
+            }
+            ensemble.awaitServing();
+            writers.awaitProgress();
         }
-        workload.pauseAndVerify(ensemble);
-        workload.endSessions();
+        writers.pauseAndVerify(ensemble);
+        writers.close();
         Eventually.passes("every server deletes the ephemeral znodes", () -> {
             for (Member member : ensemble.members()) {
-                assertThat(Workload.ephemerals(TreeImage.through(member))).isEmpty();
+                assertThat(TreeImage.through(member).znodes().values())
+                        .allMatch(znode -> znode.stat().getEphemeralOwner() == 0);
             }
         });
         Agreement.stopAndAssertSameData(ensemble);
-    }
-
-    private static void kill(Ensemble ensemble, Victim victim, Workload workload) {
-        switch (victim) {
-            case LEADER -> killOne(ensemble.leader(), workload);
-            case FOLLOWER -> killOne(ensemble.followers().getFirst(), workload);
-            case ALL -> {
-                ensemble.killAll();
-                ensemble.members().forEach(Member::start);
-            }
-        }
-        ensemble.awaitServing();
-    }
-
-    private static void killOne(Member member, Workload workload) {
-        member.kill();
-        workload.awaitProgress();
-        member.start();
     }
 }

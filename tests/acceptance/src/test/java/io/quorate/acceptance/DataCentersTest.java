@@ -9,10 +9,10 @@ import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.load.Writers;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -38,12 +38,11 @@ final class DataCentersTest extends OnTestbed {
         List<Member> here = ensemble.members().subList(0, 3);
         List<Member> there = ensemble.members().subList(3, 5);
         there.forEach(observer -> assertThat(observer.mode()).isEqualTo(Optional.of(Mode.OBSERVER)));
-        try (Workload workload =
-                        new Workload(ensemble, here, 2, new Workload.Pace(TIMEOUT_MILLIS, Duration.ofMillis(15)));
+        try (Writers writers = new Writers(Ensemble.connectString(here), 2, Writers.PAUSE, TIMEOUT_MILLIS);
                 StockClient client = StockClient.readOnlyAllowed(Ensemble.connectString(there), TIMEOUT_MILLIS)) {
             client.awaitConnected();
             String _ = client.zk().create("/there", "yes".getBytes(UTF_8), Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-            workload.awaitProgress();
+            writers.awaitProgress();
 
             ensemble.proxies().partition(here, there);
             for (Member observer : there) {
@@ -51,7 +50,7 @@ final class DataCentersTest extends OnTestbed {
                         observer + " serves read-only clients",
                         () -> observer.ask("isro").equals("ro"));
             }
-            workload.awaitProgress();
+            writers.awaitProgress();
             try (StockClient reader = StockClient.readOnlyAllowed(Ensemble.connectString(there), TIMEOUT_MILLIS)) {
                 Eventually.holds(
                         "a read-only client connects", () -> reader.zk().getState() == States.CONNECTEDREADONLY);
@@ -64,8 +63,8 @@ final class DataCentersTest extends OnTestbed {
             }
             client.awaitConnected();
             client.assertOwns("/there");
-            workload.awaitProgress();
-            workload.pauseAndVerify(ensemble);
+            writers.awaitProgress();
+            writers.pauseAndVerify(ensemble);
         }
     }
 
@@ -78,12 +77,12 @@ final class DataCentersTest extends OnTestbed {
             Files.createFile(member.dataDirectory().resolve("initialize"));
         }
         ensemble.start();
-        try (Workload workload = new Workload(ensemble, 2)) {
-            workload.awaitProgress();
+        try (Writers writers = new Writers(ensemble, 2)) {
+            writers.awaitProgress();
             Member replaced = ensemble.followers().getFirst();
             replaced.kill();
             Testbed.remove(replaced.versionTwo());
-            workload.awaitProgress();
+            writers.awaitProgress();
             Member leader = ensemble.leader();
             leader.kill();
             // The remaining server has all txns and the replaced one has none. They must not form a quorum.
@@ -94,8 +93,8 @@ final class DataCentersTest extends OnTestbed {
             assertThat(ensemble.running()).allMatch(member -> member.mode().isEmpty());
             leader.start();
             ensemble.awaitServing();
-            workload.awaitProgress();
-            workload.pauseAndVerify(ensemble);
+            writers.awaitProgress();
+            writers.pauseAndVerify(ensemble);
         }
     }
 }

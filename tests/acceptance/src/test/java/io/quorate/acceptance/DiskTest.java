@@ -7,7 +7,9 @@ import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Volume;
+import io.quorate.acceptance.load.Writers;
 import io.quorate.harness.Eventually;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,9 @@ import org.junit.jupiter.api.Test;
 final class DiskTest extends OnTestbed {
     /// Far more than a server writes during a test, so a disk is only full when the test fills it.
     private static final int VOLUME_KIB = 64 * 1024;
+
+    /// Short, as a server notices a full disk only when its log outgrows the preallocated space.
+    private static final Duration PAUSE = Duration.ofMillis(10);
 
     private Ensemble three(String snapCount) {
         return testbed.ensemble(
@@ -42,14 +47,14 @@ final class DiskTest extends OnTestbed {
         Ensemble ensemble = three("5000");
         Member leader = ensemble.member(3).asProcess();
         Volume volume = testbed.volume(leader, VOLUME_KIB);
-        var workload = testbed.closing(new Workload(ensemble.startLedBy(3), 2));
-        workload.awaitProgress();
+        var writers = testbed.closing(new Writers(ensemble.startLedBy(3), 2, PAUSE));
+        writers.awaitProgress();
 
         fillUntilItEnds(volume, leader);
-        workload.awaitProgress();
-        makeRoom(List.of(volume), ensemble, workload);
+        writers.awaitProgress();
+        makeRoom(List.of(volume), ensemble, writers);
 
-        workload.pauseAndVerify(ensemble);
+        writers.pauseAndVerify(ensemble);
     }
 
     @Test
@@ -60,8 +65,8 @@ final class DiskTest extends OnTestbed {
             volumes.add(testbed.volume(member.asProcess(), VOLUME_KIB));
         }
         ensemble.start();
-        var workload = testbed.closing(new Workload(ensemble, 2));
-        workload.awaitProgress();
+        var writers = testbed.closing(new Writers(ensemble, 2, PAUSE));
+        writers.awaitProgress();
 
         Member follower = ensemble.followers().getFirst();
         fillUntilItEnds(volumes.get(follower.id() - 1), follower);
@@ -72,14 +77,14 @@ final class DiskTest extends OnTestbed {
             int _ = follower.awaitExit();
         }
         assertReportsFullDisk(follower, before);
-        workload.awaitProgress();
-        makeRoom(volumes, ensemble, workload);
+        writers.awaitProgress();
+        makeRoom(volumes, ensemble, writers);
 
         fillUntilNobodyServes(volumes, ensemble);
-        makeRoom(volumes, ensemble, workload);
+        makeRoom(volumes, ensemble, writers);
 
-        workload.pauseAndVerify(ensemble);
-        workload.endSessions();
+        writers.pauseAndVerify(ensemble);
+        writers.close();
         Agreement.stopAndAssertSameData(ensemble);
     }
 
@@ -128,17 +133,17 @@ final class DiskTest extends OnTestbed {
         Member alone = ensemble.member(1);
         alone.start();
         ensemble.awaitServing();
-        var workload = testbed.closing(new Workload(ensemble, 1));
-        workload.awaitProgress();
+        var writers = testbed.closing(new Writers(ensemble, 1, PAUSE));
+        writers.awaitProgress();
         alone.stop();
         alone.startWithFileSizeLimit(64);
         assertThat(alone.awaitExit()).as(alone.lastLines()).isEqualTo(1);
         assertThat(alone.lastLines()).contains("cannot write to the log file", "File too large");
         alone.start();
         ensemble.awaitServing();
-        workload.awaitProgress();
-        workload.pause();
-        workload.verify(TreeImage.through(alone));
+        writers.awaitProgress();
+        writers.pause();
+        writers.verify(TreeImage.through(alone));
     }
 
     private static void fillUntilItEnds(Volume volume, Member member) throws Exception {
@@ -175,9 +180,9 @@ final class DiskTest extends OnTestbed {
         assertThat(member.exitCode()).as(words).isIn(1, 3, 10);
     }
 
-    private static void makeRoom(List<Volume> volumes, Ensemble ensemble, Workload workload) {
+    private static void makeRoom(List<Volume> volumes, Ensemble ensemble, Writers writers) {
         volumes.forEach(Volume::makeRoom);
         ensemble.start();
-        workload.awaitProgress();
+        writers.awaitProgress();
     }
 }

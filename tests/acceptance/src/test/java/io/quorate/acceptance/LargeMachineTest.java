@@ -6,6 +6,7 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.load.Writers;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +39,7 @@ final class LargeMachineTest extends OnTestbed {
             member.setEnvironment("JAVA_TOOL_OPTIONS", "-XX:ActiveProcessorCount=" + 2 * CLIENT_LOOPS);
         }
         ensemble.start();
-        Workload workload = testbed.closing(new Workload(ensemble, 3));
+        Writers writers = testbed.closing(new Writers(ensemble, 3, Worker.PAUSE));
 
         Member leader = ensemble.leader();
         for (Member member : List.of(leader, ensemble.followers().getFirst())) {
@@ -51,11 +52,11 @@ final class LargeMachineTest extends OnTestbed {
                     .hasSize(CLIENT_LOOPS);
         }
         leader.kill();
-        workload.awaitProgress();
+        writers.awaitProgress();
         leader.start();
         ensemble.awaitServing();
 
-        workload.pauseAndVerify(ensemble);
+        writers.pauseAndVerify(ensemble);
     }
 
     /// Each client alternates writes and reads without waiting, and each read must show the write before it.

@@ -12,9 +12,9 @@ import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Variants;
+import io.quorate.acceptance.load.Writers;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -49,13 +49,13 @@ final class MembershipTest extends OnTestbed {
         Ensemble ensemble = testbed.ensemble(new Ensemble.Plan(flavors, 1, Set.of()), RECONFIGURABLE);
         ensemble.member(1).start();
         ensemble.awaitServing();
-        try (Workload workload = new Workload(ensemble, 2, new Workload.Pace(60_000, Duration.ofMillis(15)))) {
+        try (Writers writers = new Writers(ensemble, 2)) {
             for (int id = 2; id <= 5; id++) {
                 Member joiner = ensemble.member(id);
                 joiner.start();
                 Mode _ = joiner.awaitServing();
                 reconfigure(ensemble.member(1), joiner.specification("participant"), null);
-                workload.awaitProgress();
+                writers.awaitProgress();
             }
             write(ensemble.member(5), "/joined");
             Agreement.awaitOnAllServers(ensemble, "/joined");
@@ -65,8 +65,8 @@ final class MembershipTest extends OnTestbed {
             ensemble.member(1).stop();
             ensemble.member(2).stop();
             ensemble.awaitServing();
-            workload.awaitProgress();
-            assertThat(workload.pauseAndVerify(ensemble).znodes()).containsKey("/joined");
+            writers.awaitProgress();
+            assertThat(writers.pauseAndVerify(ensemble).znodes()).containsKey("/joined");
         }
         if (!flavors.contains(APACHE)) {
             restartFromFiles(ensemble, false);

@@ -4,6 +4,7 @@ import io.quorate.acceptance.harness.StockClient;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Failures;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.zookeeper.KeeperException;
@@ -65,9 +66,20 @@ public final class Worker implements AutoCloseable {
 
     /// Blocks until some more iterations have succeeded, and throws if one fails.
     public void awaitProgress(int iterations) {
-        int goal = done() + iterations;
-        Eventually.holds("progress of " + thread.getName(), () -> done() >= goal || hasFailed());
-        throwIfFailed();
+        awaitProgress(List.of(this), iterations);
+    }
+
+    /// Like {@link #awaitProgress(int)}, and counts from now on for all workers.
+    public static void awaitProgress(List<Worker> workers, int iterations) {
+        List<Integer> goals =
+                workers.stream().map(worker -> worker.done() + iterations).toList();
+        for (int i = 0; i < workers.size(); i++) {
+            Worker worker = workers.get(i);
+            int goal = goals.get(i);
+            Eventually.holds(
+                    "progress of " + worker.thread.getName(), () -> worker.done() >= goal || worker.hasFailed());
+            worker.throwIfFailed();
+        }
     }
 
     private boolean hasFailed() {

@@ -4,13 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.TreeImage;
-import io.quorate.acceptance.Worker;
-import io.quorate.acceptance.Workload;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.load.Writers;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.FourLetterWord;
 import io.quorate.harness.Ports;
@@ -42,7 +41,7 @@ final class MovingEnsemble {
     private static final int SESSION_MILLIS = 60_000;
 
     private final Ensemble ensemble;
-    private final Workload workload;
+    private final Writers writers;
     private final String connectString;
     private List<ServerSpec> specs;
 
@@ -58,8 +57,7 @@ final class MovingEnsemble {
         connectString = Stream.concat(specs.stream().map(ServerSpec::clientPort), vacant.stream())
                 .map(port -> "127.0.0.1:" + port)
                 .collect(Collectors.joining(","));
-        var pace = new Workload.Pace(SESSION_MILLIS, Worker.PAUSE);
-        workload = testbed.closing(new Workload(ensemble.connectString(), connectString, 2, pace));
+        writers = testbed.closing(new Writers(connectString, 2, Writers.PAUSE, SESSION_MILLIS));
     }
 
     void play(Change change) throws Exception {
@@ -67,7 +65,7 @@ final class MovingEnsemble {
         reconfigure(wanted);
         moved(wanted);
         awaitServing();
-        workload.awaitProgress();
+        writers.awaitProgress();
     }
 
     private void moved(List<ServerSpec> wanted) {
@@ -151,9 +149,9 @@ final class MovingEnsemble {
 
     /// All servers have every acknowledged write, and restart with the same tree at their new addresses.
     void verify() throws Exception {
-        workload.pause();
-        workload.verify(commonTree());
-        workload.endSessions();
+        writers.pause();
+        writers.verify(commonTree());
+        writers.close();
         TreeImage before = commonTree();
         ensemble.stop();
         ensemble.members().forEach(Member::start);

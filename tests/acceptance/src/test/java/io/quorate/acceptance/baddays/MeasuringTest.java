@@ -93,8 +93,8 @@ final class MeasuringTest {
     @Test
     void aSeedDecidesTheSchedules() {
         assertThat(Schedule.all(1)).isEqualTo(Schedule.all(1));
-        assertThat(Schedule.all(1).getLast().faults())
-                .isNotEqualTo(Schedule.all(2).getLast().faults());
+        assertThat(Schedule.all(1).getLast().incidents())
+                .isNotEqualTo(Schedule.all(2).getLast().incidents());
     }
 
     private static Row row(Result quorate, Result zooKeeper) {

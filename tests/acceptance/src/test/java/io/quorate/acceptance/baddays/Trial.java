@@ -44,7 +44,7 @@ final class Trial implements AutoCloseable {
     final Flavor flavor;
     private final Ensemble ensemble;
     private final Journal journal = new Journal();
-    private final List<CuratorClient> curators = new ArrayList<>();
+    private final CuratorClients curator = new CuratorClients(journal);
     private final KazooClients kazoo;
 
     /// The only way to a server for the holders that die. To the server, closing it is like `kill -9` of the client.
@@ -82,8 +82,7 @@ final class Trial implements AutoCloseable {
         List<Member> servers = Stream.concat(ensemble.allExcept(leader).stream(), Stream.of(leader))
                 .toList();
         for (Client client : Client.of("curator")) {
-            curators.add(new CuratorClient(client, hostsFor(client, servers), journal));
-            curators.getLast().start();
+            curator.start(client, hostsFor(client, servers));
         }
         for (Client client : Client.of("kazoo")) {
             kazoo.start(client, hostsFor(client, servers));
@@ -154,7 +153,7 @@ final class Trial implements AutoCloseable {
     @Override
     public void close() {
         kazoo.close();
-        curators.forEach(CuratorClient::close);
+        curator.close();
         lifelines.forEach(TcpProxy::close);
         ensemble.close();
     }

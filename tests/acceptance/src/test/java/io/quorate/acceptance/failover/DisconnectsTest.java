@@ -117,7 +117,7 @@ final class DisconnectsTest extends OnTestbed {
 
         watching.awaitEvent(KeeperState.Disconnected);
         idle.create("/later");
-        Counter.assertUndisturbed(idle);
+        WriterLoad.assertUndisturbed(idle);
         Eventually.holds(
                 "the restored watch fires", () -> watching.events().ofZnodes().equals(List.of("NodeCreated /later")));
     }

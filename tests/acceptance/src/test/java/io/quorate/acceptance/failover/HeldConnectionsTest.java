@@ -47,7 +47,7 @@ final class HeldConnectionsTest extends OnTestbed {
         loads.finish();
     }
 
-    /// Each counter's ACL admits only one of the session's identities.
+    /// Each writer's ACL admits only one of the session's identities.
     @Test
     void aConnectionKeepsItsTlsSaslAndDigestIdentities() throws Exception {
         TlsFiles tls = TlsFiles.in(testbed.directory());
@@ -72,7 +72,7 @@ final class HeldConnectionsTest extends OnTestbed {
                 new Id("digest", DigestAuthenticationProvider.generateDigest("alice:secret")))) {
             // The client searches the list for null, which an immutable list rejects.
             List<ACL> acl = new ArrayList<>(List.of(new ACL(Perms.ALL, id)));
-            loads.add(new Counter(alice, alice, "/" + id.getScheme(), acl, Integer.BYTES));
+            loads.add(new WriterLoad(alice, alice, id.getScheme(), acl, Integer.BYTES));
         }
         survive(ensemble);
     }
@@ -81,7 +81,7 @@ final class HeldConnectionsTest extends OnTestbed {
     @Tag("long")
     void largeValuesInFlightAreWrittenOnce() throws Exception {
         Ensemble ensemble = testbed.proxiedEnsemble(3, Load.settings(Map.of())).start();
-        loads.addCounters(ensemble.members().subList(0, 2), 500_000);
+        loads.addWriters(ensemble.members().subList(0, 2), 500_000);
         survive(ensemble);
     }
 
@@ -91,10 +91,10 @@ final class HeldConnectionsTest extends OnTestbed {
         var settings = Map.of("localSessionsEnabled", "true", "localSessionsUpgradingEnabled", "true");
         Ensemble ensemble =
                 testbed.proxiedEnsemble(plan, Load.settings(settings)).start();
-        loads.addCounters(ensemble.member(1), ensemble.member(4));
+        loads.addWriters(ensemble.member(1), ensemble.member(4));
         StockClient upgraded = loads.connect(ensemble.member(4));
         upgraded.create("/upgraded", CreateMode.EPHEMERAL);
-        loads.add(new Counter(upgraded, upgraded, "/global", Counter.OPEN, Integer.BYTES));
+        loads.add(new WriterLoad(upgraded, upgraded, "global", WriterLoad.OPEN, Integer.BYTES));
 
         survive(ensemble);
 
@@ -109,7 +109,7 @@ final class HeldConnectionsTest extends OnTestbed {
                 .start();
         Member removed = ensemble.member(3);
         Ensemble.handOverTo(removed);
-        loads.addCounters(ensemble.member(1), ensemble.member(2)).awaitProgress();
+        loads.addWriters(ensemble.member(1), ensemble.member(2)).awaitProgress();
         StockClient operator = loads.connect(ensemble.member(1));
 
         byte[] config = operator.admin().reconfigure(null, "3", null, -1, new Stat());
@@ -117,7 +117,7 @@ final class HeldConnectionsTest extends OnTestbed {
         assertThat(new String(config, UTF_8)).contains("server.1=", "server.2=").doesNotContain("server.3=");
         Member _ = Ensemble.leaderAmong(ensemble.allExcept(removed));
         loads.finish();
-        Counter.assertUndisturbed(operator);
+        WriterLoad.assertUndisturbed(operator);
     }
 
     @Test
@@ -136,7 +136,7 @@ final class HeldConnectionsTest extends OnTestbed {
         Member leader = ensemble.member(3);
         HangingDisk disk = testbed.closing(new HangingDisk(leader));
         ensemble.start();
-        loads.addCounters(ensemble.member(1), ensemble.member(2));
+        loads.addWriters(ensemble.member(1), ensemble.member(2));
         Ensemble.handOverTo(leader);
         loads.awaitProgress();
 

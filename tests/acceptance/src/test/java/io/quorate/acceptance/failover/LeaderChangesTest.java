@@ -41,8 +41,8 @@ final class LeaderChangesTest extends OnTestbed {
         Member victim = ensemble.member(3).asProcess();
         ensemble.start();
         Loads loads = new Loads(testbed)
-                .addCounters(first, second)
-                .add(new CuratorLoad(List.of(first, second)))
+                .addWriters(first, second)
+                .add(new RecipeLoad(List.of(first, second)))
                 .add(ProgramLoad.kazoo(first, testbed.directory()))
                 .add(ProgramLoad.inC(second, testbed.directory()));
 

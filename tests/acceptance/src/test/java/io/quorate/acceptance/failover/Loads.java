@@ -5,6 +5,8 @@ import io.quorate.acceptance.harness.Fault;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.load.Parallel;
+import io.quorate.harness.Failures;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,17 +24,18 @@ final class Loads {
         return this;
     }
 
-    /// Adds a {@link Counter} at each server. Its witness uses the next server.
-    Loads addCounters(List<Member> servers, int valueBytes) throws Exception {
+    /// Adds a {@link WriterLoad} at each server. Its witness uses the next server.
+    Loads addWriters(List<Member> servers, int valueBytes) throws Exception {
         for (int i = 0; i < servers.size(); i++) {
             StockClient witness = connect(servers.get((i + 1) % servers.size()));
-            add(new Counter(connect(servers.get(i)), witness, "/counter-" + loads.size(), Counter.OPEN, valueBytes));
+            StockClient client = connect(servers.get(i));
+            add(new WriterLoad(client, witness, "writer-" + loads.size(), WriterLoad.OPEN, valueBytes));
         }
         return this;
     }
 
-    Loads addCounters(Member... servers) throws Exception {
-        return addCounters(List.of(servers), Integer.BYTES);
+    Loads addWriters(Member... servers) throws Exception {
+        return addWriters(List.of(servers), Integer.BYTES);
     }
 
     /// A session that outlasts each change of leader.
@@ -52,7 +55,11 @@ final class Loads {
     }
 
     void awaitProgress() {
-        loads.forEach(Load::awaitProgress);
+        try {
+            Parallel.forEach(loads, Load::awaitProgress);
+        } catch (Exception e) {
+            throw new AssertionError(Failures.brief(e), e);
+        }
     }
 
     void finish() throws Exception {

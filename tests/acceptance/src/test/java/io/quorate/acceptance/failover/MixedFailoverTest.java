@@ -54,7 +54,7 @@ final class MixedFailoverTest extends OnTestbed {
     void clientsSurviveWhenQuorateSucceedsAZooKeeperLeader() throws Exception {
         Ensemble ensemble =
                 ensemble(List.of(QUORATE, QUORATE, APACHE), Map.of()).startLedBy(3);
-        loads.addCounters(ensemble.member(1), ensemble.member(2)).awaitProgress();
+        loads.addWriters(ensemble.member(1), ensemble.member(2)).awaitProgress();
         ensemble.member(3).stop();
         finish(ensemble);
     }
@@ -65,7 +65,7 @@ final class MixedFailoverTest extends OnTestbed {
         Ensemble ensemble = ensemble(
                         List.of(QUORATE, APACHE, APACHE, APACHE), Map.of("group.1", "1:2:3:4", "weight.1", "0"))
                 .start();
-        loads.addCounters(ensemble.member(1)).awaitProgress();
+        loads.addWriters(ensemble.member(1)).awaitProgress();
         ensemble.leader().stop();
         assertThat(ensemble.leader().flavor()).isEqualTo(APACHE);
         finish(ensemble);
@@ -78,7 +78,7 @@ final class MixedFailoverTest extends OnTestbed {
                 ensemble(List.of(zooKeeper, zooKeeper, QUORATE), Map.of()).startLedBy(2);
         Member leader = ensemble.member(2);
         Member follower = ensemble.member(3);
-        loads.addCounters(follower, follower).awaitProgress();
+        loads.addWriters(follower, follower).awaitProgress();
         TcpProxy link = ensemble.proxies().toQuorumPort(follower, leader);
 
         for (int i = 0; i < 3; i++) {
@@ -96,7 +96,7 @@ final class MixedFailoverTest extends OnTestbed {
     void aZooKeeperFollowerFindsTheSuccessorAfterAHandover() throws Exception {
         Ensemble ensemble =
                 ensemble(List.of(QUORATE, APACHE, QUORATE), Map.of()).startLedBy(3);
-        loads.addCounters(ensemble.member(1));
+        loads.addWriters(ensemble.member(1));
         loads.survive(List.of(Fault.HANDOVER, Fault.STOP), ensemble, ensemble.member(3));
         finish(ensemble);
     }

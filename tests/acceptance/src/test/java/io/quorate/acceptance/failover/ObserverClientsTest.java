@@ -34,7 +34,7 @@ final class ObserverClientsTest extends OnTestbed {
     /// As each voter has its turn, at least one of them leads at that time.
     private void restartVoters(Ensemble ensemble, Fault fault) throws Exception {
         List<Member> observers = ensemble.members().subList(3, 5);
-        Loads loads = new Loads(testbed).add(new CuratorLoad(observers)).addCounters(observers, Integer.BYTES);
+        Loads loads = new Loads(testbed).add(new RecipeLoad(observers)).addWriters(observers, Integer.BYTES);
         for (Member voter : ensemble.members().subList(0, 3)) {
             loads.awaitProgress();
             fault.hit(voter, ensemble, loads::awaitProgress);

@@ -8,7 +8,7 @@ import io.quorate.acceptance.harness.Programs;
 import io.quorate.harness.Command;
 import java.nio.file.Path;
 
-/// A client in another language that works like a {@link Counter}. It repeats each line of its input after two more
+/// A client in another language that works like a {@link WriterLoad}. It repeats each line of its input after two more
 /// rounds, ends after `finish`, and exits with an error at the first unexpected result.
 record ProgramLoad(InteractiveProcess program) implements Load {
     private static final String SESSION = Integer.toString(SESSION_MILLIS);

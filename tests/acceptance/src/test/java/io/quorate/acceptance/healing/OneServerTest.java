@@ -17,6 +17,8 @@ import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.load.Digests;
+import io.quorate.acceptance.load.Writers;
 import io.quorate.acceptance.secure.QuorumTls;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
@@ -82,15 +84,15 @@ final class OneServerTest extends OnTestbed {
     @Tag("long")
     void aStoppedServerHealsAtItsStart(FileFault fault, Mode role) throws Exception {
         Ensemble ensemble = files.ensemble(testbed, ALL_QUORATE, Map.of()).start();
-        Load load = testbed.closing(new Load(ensemble));
+        Writers writers = startWriters(ensemble);
         Member victim = ensemble.inRole(role);
-        damageAndRestart(victim, victim.data(), fault, load);
+        damageAndRestart(victim, victim.data(), fault, writers);
         // From here on, each election and each write needs the healed server.
         Eventually.holds(victim + " may vote", () -> !victim.ask("cond").contains("rejoining"));
         Member leader = ensemble.leader();
         (leader == victim ? ensemble.followers().getFirst() : leader).stop();
         ensemble.awaitServing();
-        assertFilesAreWhole(victim, load.finish());
+        assertFilesAreWhole(victim, finish(writers, ensemble));
     }
 
     @ParameterizedTest
@@ -98,7 +100,7 @@ final class OneServerTest extends OnTestbed {
     @Tag("long")
     void aRunningServerFindsTheDamage(FileFault fault, Mode role) throws Exception {
         Ensemble ensemble = files.ensemble(testbed, ALL_QUORATE, FAST_CHECK).start();
-        Load load = testbed.closing(new Load(ensemble));
+        Writers writers = startWriters(ensemble);
         Member victim = ensemble.inRole(role);
         if (fault.target() == Target.NEWEST_LOG) {
             // Each flush rewrites the last block, which would undo the damage in a short log.
@@ -116,7 +118,7 @@ final class OneServerTest extends OnTestbed {
             assertThat(victim.data().snapshots()).isNotEmpty();
             assertThat(victim.data().acceptedEpoch()).exists();
         });
-        assertFilesAreWhole(victim, load.finish());
+        assertFilesAreWhole(victim, finish(writers, ensemble));
     }
 
     @ParameterizedTest
@@ -126,14 +128,14 @@ final class OneServerTest extends OnTestbed {
         Ensemble ensemble = QuorumTls.configure(files.ensemble(testbed, ALL_QUORATE, Map.of("sslQuorum", "true")));
         Member victim = ensemble.member(1);
         DataFiles log = PreparedFiles.separateLog(victim);
-        Load load = testbed.closing(new Load(ensemble.start()));
+        Writers writers = startWriters(ensemble.start());
         try (StockClient client = StockClient.connect(victim)) {
             for (int i = 0; i < 8; i++) {
                 client.create("/large-" + i, new byte[1_000_000]);
             }
         }
-        damageAndRestart(victim, log, fault, load);
-        assertThat(load.finish().znodes()).containsKey("/large-7");
+        damageAndRestart(victim, log, fault, writers);
+        assertThat(finish(writers, ensemble).znodes()).containsKey("/large-7");
     }
 
     @ParameterizedTest
@@ -145,9 +147,9 @@ final class OneServerTest extends OnTestbed {
         Member victim = ensemble.member(1);
         ensemble.allExcept(victim).forEach(Member::start);
         ensemble.awaitServing();
-        Load load = testbed.closing(new Load(ensemble.start()));
-        damageAndRestart(victim, victim.data(), fault, load);
-        assertFilesAreWhole(victim, load.finish());
+        Writers writers = startWriters(ensemble.start());
+        damageAndRestart(victim, victim.data(), fault, writers);
+        assertFilesAreWhole(victim, finish(writers, ensemble));
     }
 
     /// The set-aside files and the new small files must not disturb ZooKeeper.
@@ -155,20 +157,44 @@ final class OneServerTest extends OnTestbed {
     @Tag("long")
     void aHealedDirectoryOpensInZooKeeper() throws Exception {
         Ensemble ensemble = files.ensemble(testbed, ALL_QUORATE, Map.of()).start();
-        Load load = testbed.closing(new Load(ensemble));
+        Writers writers = startWriters(ensemble);
         Member victim = ensemble.inRole(Mode.FOLLOWER);
-        damageAndRestart(victim, victim.data(), new FileFault(Harm.FLIPPED_BIT, Target.OLDER_LOG), load);
-        TreeImage image = load.finish();
+        damageAndRestart(victim, victim.data(), new FileFault(Harm.FLIPPED_BIT, Target.OLDER_LOG), writers);
+        TreeImage image = finish(writers, ensemble);
         victim.stop();
         victim.start(APACHE);
         ensemble.awaitServing();
         assertThat(TreeImage.through(victim).differences(image)).isEmpty();
     }
 
-    private static void damageAndRestart(Member victim, DataFiles log, FileFault fault, Load load) throws Exception {
+    private Writers startWriters(Ensemble ensemble) throws Exception {
+        Writers writers = testbed.closing(new Writers(ensemble, 2));
+        writers.awaitProgress();
+        return writers;
+    }
+
+    /// Stops the clients. Asserts that the running servers have the same tree and digest, and every acknowledged write.
+    private static TreeImage finish(Writers writers, Ensemble ensemble) throws Exception {
+        writers.awaitProgress();
+        writers.pause();
+        List<Member> servers = ensemble.running();
+        long before = Digests.newestZxid(servers);
+        Eventually.passes("writes cause another digest", () -> {
+            try (StockClient client = StockClient.connect(servers)) {
+                Flood.create(client.zk(), "/digest-" + client.zk().getSessionId(), Digests.TXNS_PER_DIGEST);
+            }
+        });
+        Digests.assertEqual(servers, before);
+        TreeImage image = writers.pauseAndVerify(ensemble);
+        assertThat(image.znodes()).containsKeys("/in-snapshot/99-", "/in-log/39-");
+        return image;
+    }
+
+    private static void damageAndRestart(Member victim, DataFiles log, FileFault fault, Writers writers)
+            throws Exception {
         victim.kill();
         Path _ = fault.applyTo(victim.data(), log);
-        load.awaitProgress();
+        writers.awaitProgress();
         victim.start();
         Mode _ = victim.awaitServing();
     }

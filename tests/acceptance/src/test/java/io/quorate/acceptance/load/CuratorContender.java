@@ -1,17 +1,33 @@
 package io.quorate.acceptance.load;
 
+import io.quorate.acceptance.Worker;
+import io.quorate.harness.Eventually;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.apache.curator.RetryLoop;
+import org.apache.curator.RetrySleeper;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.api.transaction.CuratorOp;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
+import org.apache.curator.framework.state.ConnectionState;
 import org.apache.curator.retry.RetryForever;
+import org.apache.curator.utils.DefaultZookeeperFactory;
+import org.apache.curator.utils.ZookeeperFactory;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.Stat;
 
-/// Competes for the lock with Curator's mutex, and guards its writes as `docs/recipes.md` describes.
-final class CuratorContender implements AutoCloseable {
-    private final String servers;
+/// The lock client that uses Curator. It guards its writes as `docs/recipes.md` describes, and retries each request
+/// until it gets a reply.
+public final class CuratorContender implements AutoCloseable {
+    private static final int RETRY_MILLIS = 100;
+
+    private final CuratorFrameworkFactory.Builder builder;
+    private final Consumer<ConnectionState> listener;
+    private final AtomicInteger retries = new AtomicInteger();
+    private final AtomicInteger writes = new AtomicInteger();
     private volatile CuratorFramework client;
 
     private final class Mutex extends InterProcessMutex {
@@ -24,29 +40,78 @@ final class CuratorContender implements AutoCloseable {
         }
     }
 
-    CuratorContender(String servers) {
-        this.servers = servers;
-        client = connect(servers);
+    CuratorContender(String servers, Duration sessionTimeout) {
+        this(servers, sessionTimeout, new DefaultZookeeperFactory(), _ -> {});
     }
 
-    private static CuratorFramework connect(String servers) {
-        CuratorFramework client = CuratorFrameworkFactory.builder()
+    /// Does not wait for the connection.
+    ///
+    /// @param listener gets the states of all sessions
+    public CuratorContender(
+            String servers, Duration sessionTimeout, ZookeeperFactory factory, Consumer<ConnectionState> listener) {
+        this.listener = listener;
+        builder = CuratorFrameworkFactory.builder()
                 .connectString(servers)
-                .sessionTimeoutMs((int) Session.TIMEOUT.toMillis())
-                .retryPolicy(new RetryForever(100))
+                .zookeeperFactory(factory)
+                .sessionTimeoutMs((int) sessionTimeout.toMillis())
+                .connectionTimeoutMs((int) sessionTimeout.toMillis())
+                .retryPolicy(new RetryForever(RETRY_MILLIS) {
+                    @Override
+                    public boolean allowRetry(int count, long elapsedMillis, RetrySleeper sleeper) {
+                        retries.incrementAndGet();
+                        return super.allowRetry(count, elapsedMillis, sleeper);
+                    }
+                })
                 // The addresses in the configuration would bypass the proxies.
-                .ensembleTracker(false)
-                .build();
-        client.start();
+                .ensembleTracker(false);
+        client = connect();
+    }
+
+    private CuratorFramework connect() {
+        CuratorFramework started = builder.build();
+        started.getConnectionStateListenable().addListener((_, state) -> listener.accept(state));
+        started.start();
+        return started;
+    }
+
+    /// Another instance after each failed turn.
+    public CuratorFramework client() {
         return client;
+    }
+
+    public void awaitConnected() {
+        Eventually.holds("Curator connects", () -> client.getZookeeperClient().isConnected());
+    }
+
+    /// Blocks until its server is current. Curator's own `sync` does not wait.
+    void sync() throws Exception {
+        boolean _ = RetryLoop.callWithRetry(client.getZookeeperClient(), () -> {
+            client.getZookeeperClient().getZooKeeper().sync("/");
+            return true;
+        });
+    }
+
+    /// Blocks until it has the lock, which it keeps until its session ends.
+    public void acquireAndKeep(String lock) throws Exception {
+        new InterProcessMutex(client, lock).acquire();
+    }
+
+    /// How often Curator has repeated a request. Each of these may have been applied twice.
+    int retries() {
+        return retries.get();
+    }
+
+    /// The acknowledged writes to {@link Hold#STORE}.
+    int writes() {
+        return writes.get();
     }
 
     /// Returns whether it has had the lock for a whole turn. Otherwise it starts a new session, which removes a znode
     /// that Curator may have lost track of.
-    boolean tryTurn(LockHistory history, Runnable meanwhile) throws Exception {
+    boolean tryTurn(LockHistory history, Worker.Work meanwhile) throws Exception {
         try {
             var mutex = new Mutex();
-            if (mutex.acquire(Session.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (mutex.acquire(builder.getSessionTimeoutMs(), TimeUnit.MILLISECONDS)) {
                 history.use(hold(mutex.znode()), meanwhile);
                 mutex.release();
                 return true;
@@ -57,7 +122,7 @@ final class CuratorContender implements AutoCloseable {
             }
         }
         client.close();
-        client = connect(servers);
+        client = connect();
         return false;
     }
 
@@ -66,8 +131,11 @@ final class CuratorContender implements AutoCloseable {
         var stat = new Stat();
         client.getData().storingStatIn(stat).forPath(znode);
         CuratorOp isHeld = client.transactionOp().check().forPath(znode);
-        Hold.Writer guarded = value -> client.transaction()
-                .forOperations(isHeld, client.transactionOp().setData().forPath(Hold.STORE, value));
+        Hold.Writer guarded = value -> {
+            CuratorOp write = client.transactionOp().setData().forPath(Hold.STORE, value);
+            client.transaction().forOperations(isHeld, write);
+            writes.incrementAndGet();
+        };
         return new Hold(stat.getCzxid(), () -> false, () -> client.getData().forPath(Hold.STORE), guarded);
     }
 

@@ -4,23 +4,31 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.load.PlainRequests.Content;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.HdrHistogram.Recorder;
+import java.util.function.LongConsumer;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.data.ACL;
+import org.jspecify.annotations.Nullable;
 
-/// A chain of pipelined writes. Each is a multi that needs the version of the head that the previous one has left, adds
-/// an entry and deletes the oldest. So a write that is lost, repeated or out of order breaks the chain.
-final class Ledger implements Activity {
+/// The checked writer. It sends rounds of pipelined requests, and is the only writer of its subtree.
+///
+/// Each round extends a chain of multis. A multi needs the version of the head that the previous one has left, adds an
+/// entry and deletes the oldest. So a write that is lost, repeated or out of order breaks the chain. If the session
+/// must not expire, a round also has {@link PlainRequests}.
+public final class Ledger implements Activity {
     static final String ROOT = "/ledgers";
 
     private static final int IN_FLIGHT = 4;
@@ -28,7 +36,8 @@ final class Ledger implements Activity {
 
     private final String path;
     private final Session session;
-    private final Recorder latencyMicros;
+    private final LongConsumer latencyMicros;
+    private final @Nullable PlainRequests plain;
     private final WriteHistory history = new WriteHistory();
 
     /// Writes up to this number may still arrive from a session that only the client has given up.
@@ -36,13 +45,39 @@ final class Ledger implements Activity {
 
     private record Reply(Code code, long zxid) {}
 
-    Ledger(int number, Session session, Recorder latencyMicros) throws Exception {
-        this.path = ROOT + "/" + number;
+    private Ledger(String name, Session session, LongConsumer latencyMicros, @Nullable Content content)
+            throws Exception {
+        this.path = ROOT + "/" + name;
         this.session = session;
         this.latencyMicros = latencyMicros;
         for (String znode : List.of(ROOT, path, head(), entries())) {
             session.create(znode, "0");
         }
+        plain = content == null ? null : new PlainRequests(path + "/plain", session, content);
+    }
+
+    /// Only the chain, for a session that may expire.
+    static Ledger ofChain(String name, Session session, LongConsumer latencyMicros) throws Exception {
+        return new Ledger(name, session, latencyMicros, null);
+    }
+
+    /// For a session that must not expire.
+    static Ledger of(String name, Session session, Content content) throws Exception {
+        return new Ledger(name, session, _ -> {}, content);
+    }
+
+    /// A writer that fails at the first error. It creates no ephemeral znode, so a local session stays local.
+    ///
+    /// @param acl of the znodes of the plain requests
+    public static Ledger undisturbed(String name, StockClient client, List<ACL> acl, int valueBytes) throws Exception {
+        return of(name, Session.undisturbed(name, client), new Content(acl, valueBytes, false));
+    }
+
+    /// Lets another session watch the plain requests. Call it before the first round.
+    ///
+    /// @return a check, for the time after the last round, that the witness has got each event once and in order
+    public Runnable watchFrom(StockClient witness) throws Exception {
+        return Objects.requireNonNull(plain).watchFrom(witness);
     }
 
     /// Its version is the number of writes.
@@ -67,20 +102,24 @@ final class Ledger implements Activity {
         return List.of(new Task("writer of " + path, Duration.ofMillis(120), this::write));
     }
 
-    private void write() throws Exception {
+    /// Runs one round, and returns when the result of each write is known.
+    public void write() throws Exception {
         long sentNanos = System.nanoTime();
         int first = history.applied() + 1;
+        // The plain requests have four writes of their own.
+        int end = first + (plain == null ? IN_FLIGHT : 1);
+        PlainRequests.Round round = plain == null ? null : plain.send();
         var replies = new ArrayList<CompletableFuture<Reply>>();
-        for (int number = first; number < first + IN_FLIGHT; number++) {
+        for (int number = first; number < end; number++) {
             replies.add(send(number));
         }
         boolean inDoubt = false;
-        for (int number = first; number < first + IN_FLIGHT; number++) {
+        for (int number = first; number < end; number++) {
             Reply reply = replies.get(number - first).get();
             if (reply.code() == Code.OK) {
                 history.onAcknowledged(number, reply.zxid());
                 session.onWritten(sentNanos);
-            } else if (Session.isTransient(reply.code())
+            } else if (session.allows(reply.code())
                     || (reply.code() == Code.BADVERSION && (inDoubt || number <= abandoned))) {
                 inDoubt = true;
             } else {
@@ -93,7 +132,10 @@ final class Ledger implements Activity {
         if (inDoubt) {
             readHead();
         }
-        latencyMicros.recordValue(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - sentNanos));
+        if (round != null) {
+            round.finish();
+        }
+        latencyMicros.accept(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - sentNanos));
     }
 
     private CompletableFuture<Reply> send(int number) {
@@ -150,5 +192,8 @@ final class Ledger implements Activity {
         var found = new TreeMap<String, String>();
         image.below(entries()).forEach((name, znode) -> found.put(name, znode.data()));
         assertThat(found).as(entries()).isEqualTo(expected);
+        if (plain != null) {
+            plain.verify(image);
+        }
     }
 }

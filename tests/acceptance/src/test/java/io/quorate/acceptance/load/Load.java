@@ -70,17 +70,17 @@ public final class Load implements AutoCloseable {
                 running.stream().map(member -> TcpProxy.to(member.clientPort())).toList();
         steady = connect(servers, Session.TIMEOUT);
         fragile = connect(addresses(fragileProxies), fragileTimeout);
-        curator = new CuratorContender(servers);
+        curator = new CuratorContender(servers, Session.TIMEOUT);
         Session treeWriter = open("tree");
         treeWriter.create(Hold.STORE, "0");
         treeWriter.create(Visitors.ROOT, "");
         locks = new Locks(steady, fragile, curator);
         services = new Services(steady, fragile);
-        var watched = new Ledger(1, open("ledger-1"), writeMicros);
+        var watched = Ledger.ofChain("1", open("ledger-1"), writeMicros::recordValue);
         Collections.addAll(
                 activities,
                 watched,
-                new Ledger(2, open("ledger-2"), writeMicros),
+                Ledger.ofChain("2", open("ledger-2"), writeMicros::recordValue),
                 new Watches(watched, open("watcher"), readMicros),
                 new Branches(treeWriter),
                 locks,
@@ -103,7 +103,7 @@ public final class Load implements AutoCloseable {
     }
 
     private Session open(String name) throws Exception {
-        sessions.add(new Session(name, servers));
+        sessions.add(Session.renewed(name, servers));
         return sessions.getLast();
     }
 
@@ -123,18 +123,12 @@ public final class Load implements AutoCloseable {
                 workers.add(new Worker(task.name(), ofKind, task.pause(), task.work()));
             }
         }
-        awaitProgress(workers.stream().map(_ -> 0).toList());
+        workers.forEach(worker -> worker.awaitProgress(1 - worker.done()));
     }
 
     /// Blocks until each client has completed an iteration that it begins from now on.
     public void awaitProgress() {
-        awaitProgress(workers.stream().map(worker -> worker.done() + 1).toList());
-    }
-
-    private void awaitProgress(List<Integer> counts) {
-        for (int i = 0; i < workers.size(); i++) {
-            workers.get(i).awaitProgress(counts.get(i) + 1 - workers.get(i).done());
-        }
+        Worker.awaitProgress(workers, 2);
     }
 
     /// Lets the clients work for a while, and fails as soon as one of them does.
@@ -162,7 +156,7 @@ public final class Load implements AutoCloseable {
         for (Session session : sessions) {
             session.checkEphemeral();
         }
-        try (var reader = new Session("reader", Ensemble.connectString(ensemble.running()))) {
+        try (var reader = Session.renewed("reader", Ensemble.connectString(ensemble.running()))) {
             Eventually.passes("the paused clients settle", () -> {
                 boolean _ = reader.retry(zk -> {
                     zk.sync("/");

@@ -1,5 +1,6 @@
 package io.quorate.acceptance.load;
 
+import io.quorate.acceptance.Worker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -16,7 +17,7 @@ final class LockHistory {
     /// Uses the lock. A write proves that the lock was held until then, so each read is judged after the next write.
     ///
     /// @param meanwhile runs between the first write and the second read
-    void use(Hold hold, Runnable meanwhile) throws Exception {
+    void use(Hold hold, Worker.Work meanwhile) throws Exception {
         enter(hold);
         try {
             long acknowledged = highestStored.get();
@@ -31,7 +32,7 @@ final class LockHistory {
             if (before >= hold.token()) {
                 throw new AssertionError("the fencing token 0x%x follows 0x%x".formatted(hold.token(), before));
             }
-            meanwhile.run();
+            meanwhile.once();
             long after = hold.readStore();
             hold.writeStore();
             if (after != hold.token()) {

@@ -3,6 +3,7 @@ package io.quorate.acceptance.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.Worker;
 import io.quorate.client.Coordinator;
 import io.quorate.client.Lease;
 import io.quorate.client.LeaseLostException;
@@ -53,7 +54,7 @@ final class Locks implements Activity {
     }
 
     /// Returns whether it has had the lock for a whole turn.
-    private boolean tryTurn(Coordinator client, Runnable meanwhile) throws Exception {
+    private boolean tryTurn(Coordinator client, Worker.Work meanwhile) throws Exception {
         try (Lease lease = client.lock(Hold.LOCK).acquire(Session.TIMEOUT)) {
             history.use(Hold.of(lease), meanwhile);
             return true;

@@ -6,14 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.StockClient;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 
-/// A session of ZooKeeper's client that is replaced when it expires. It checks that it does not expire early, and that
-/// its ephemeral znode lasts exactly as long as it does. One thread at a time may use it.
+/// A session of ZooKeeper's client, and the errors that a test allows for it. One thread at a time may use it.
 final class Session implements AutoCloseable {
     static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -21,7 +22,8 @@ final class Session implements AutoCloseable {
     private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
 
     private final String name;
-    private final String servers;
+    private final Supplier<StockClient> connector;
+    private final Predicate<Code> allowed;
     private StockClient client;
     private boolean hasEphemeral;
 
@@ -34,13 +36,36 @@ final class Session implements AutoCloseable {
         T on(ZooKeeper zk) throws Exception;
     }
 
-    Session(String name, String servers) throws Exception {
+    private Session(String name, Supplier<StockClient> connector, Predicate<Code> allowed) {
         this.name = name;
-        this.servers = servers;
-        client = StockClient.readWrite(servers, (int) TIMEOUT.toMillis());
-        create(ROOT, "");
-        create(ROOT + "/" + name, "");
-        checkEphemeral();
+        this.connector = connector;
+        this.allowed = allowed;
+        client = connector.get();
+    }
+
+    /// A session that is replaced when it expires. It checks that it does not expire early, and that its ephemeral
+    /// znode lasts exactly as long as it does.
+    static Session renewed(String name, String servers) throws Exception {
+        var session =
+                new Session(name, () -> StockClient.readWrite(servers, (int) TIMEOUT.toMillis()), Session::isTransient);
+        session.create(ROOT, "");
+        session.create(ROOT + "/" + name, "");
+        session.checkEphemeral();
+        return session;
+    }
+
+    /// A session that may lose its connection, but must not expire.
+    static Session lasting(String name, StockClient client) {
+        return new Session(name, () -> client, code -> code == Code.CONNECTIONLOSS);
+    }
+
+    /// A session in which no request may fail.
+    static Session undisturbed(String name, StockClient client) {
+        return new Session(name, () -> client, _ -> false);
+    }
+
+    boolean allows(Code code) {
+        return allowed.test(code);
     }
 
     /// Whether a fault explains the error.
@@ -67,7 +92,7 @@ final class Session implements AutoCloseable {
             try {
                 return call.on(zk());
             } catch (KeeperException e) {
-                if (!isTransient(e.code())) {
+                if (!allows(e.code())) {
                     throw e;
                 }
                 if (e.code() == Code.SESSIONEXPIRED) {
@@ -85,7 +110,7 @@ final class Session implements AutoCloseable {
                         zk().getSessionId(), name)
                 .isPositive();
         client.close();
-        client = StockClient.readWrite(servers, (int) TIMEOUT.toMillis());
+        client = connector.get();
         hasEphemeral = false;
         expiries++;
     }

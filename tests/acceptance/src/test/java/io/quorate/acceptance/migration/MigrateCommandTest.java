@@ -3,11 +3,10 @@ package io.quorate.acceptance.migration;
 import static io.quorate.acceptance.harness.Flavor.APACHE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.Worker;
-import io.quorate.acceptance.Workload;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
+import io.quorate.acceptance.load.Writers;
 import io.quorate.harness.Command.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +39,7 @@ final class MigrateCommandTest extends OnTestbed {
     void allServersAreReplacedAndComeBackWhileAClientGoesOn() throws Exception {
         Ensemble ensemble = testbed.ensemble(APACHE).start();
         Path plan = plan(ensemble);
-        try (var writing = new Workload(ensemble, 2, new Workload.Pace(18_000, Worker.PAUSE))) {
+        try (var writing = new Writers(ensemble.connectString(), 2, Writers.PAUSE, 18_000)) {
             Member leader = ensemble.leader();
 
             String forth = migrate(plan, "--yes").succeeded();

@@ -3,6 +3,7 @@ package io.quorate.acceptance.storm;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.EnsembleProxies;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.load.Contenders;
 import io.quorate.harness.Eventually;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
@@ -10,6 +11,7 @@ import io.quorate.simulation.client.ClientEnvironment;
 import io.quorate.simulation.client.Clients;
 import io.quorate.simulation.report.Counters;
 import io.quorate.simulation.world.RandomStreams;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -21,6 +23,8 @@ import java.util.random.RandomGenerator;
 final class StormClients implements AutoCloseable {
     private static final long BETWEEN_OPERATIONS_NANOS = TimeUnit.MILLISECONDS.toNanos(6);
 
+    private static final Duration CURATOR_SESSION = Duration.ofSeconds(10);
+
     /// The number of txns that counts as progress.
     private static final int PROGRESS = 20;
 
@@ -29,7 +33,8 @@ final class StormClients implements AutoCloseable {
     private final SocketPorts ports;
     private final Clients clients;
     private final RandomGenerator choices;
-    private final List<CuratorUser> curatorUsers = new ArrayList<>();
+    private final List<RecordingProxy> recorders = new ArrayList<>();
+    private final Contenders contenders;
     private volatile boolean stopped;
 
     StormClients(Ensemble ensemble, int count, RandomStreams chance) throws Exception {
@@ -46,8 +51,10 @@ final class StormClients implements AutoCloseable {
                 chance);
         choices = chance.stream("what clients do");
         for (int i = 1; i <= 2; i++) {
-            curatorUsers.add(new CuratorUser(new RecordingProxy(count + i, proxyPorts, notes)));
+            recorders.add(new RecordingProxy(count + i, proxyPorts, notes));
         }
+        contenders = new Contenders(
+                recorders.stream().map(RecordingProxy::connectString).toList(), CURATOR_SESSION);
         time.post(() -> {
             clients.start();
             operate();
@@ -71,23 +78,22 @@ final class StormClients implements AutoCloseable {
         });
     }
 
-    /// Waits for all replies, and compares the Curator clients' counts with the counter at `member`.
-    void finish(Member member) throws Exception {
+    /// Waits for all replies, and verifies the writes of the Curator clients.
+    void finish() throws Exception {
         stopped = true;
-        for (CuratorUser user : curatorUsers) {
-            user.pause();
-        }
+        contenders.pause();
         Eventually.holds("all requests have replies", () -> {
             throwIfFailed();
             return time.ask(clients::areIdle);
         });
         time.stop();
-        CuratorUser.verify(curatorUsers, member);
+        contenders.verify();
     }
 
     private void throwIfFailed() {
         time.failIfFailed();
-        curatorUsers.forEach(CuratorUser::throwIfFailed);
+        recorders.forEach(RecordingProxy::failIfFailed);
+        contenders.throwIfFailed();
     }
 
     ClientHistory notes() {
@@ -97,7 +103,8 @@ final class StormClients implements AutoCloseable {
     @Override
     public void close() {
         stopped = true;
-        curatorUsers.forEach(CuratorUser::close);
+        contenders.close();
+        recorders.forEach(RecordingProxy::close);
         time.close();
         ports.close();
     }

@@ -89,7 +89,7 @@ final class StormTest extends OnTestbed {
             clients.awaitProgress();
             txns.collect(ensemble.running());
         }
-        clients.finish(ensemble.leader());
+        clients.finish();
         clients.close();
         ensemble.stop();
         txns.collectAll(ensemble.members());

@@ -1,12 +1,13 @@
 package io.quorate.acceptance.failover;
 
-import static io.quorate.acceptance.failover.Disruption.PARTITION;
-import static io.quorate.acceptance.failover.Disruption.STOP;
+import static io.quorate.acceptance.harness.Fault.PARTITION;
+import static io.quorate.acceptance.harness.Fault.STOP;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Fault;
 import io.quorate.acceptance.harness.HangingDisk;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.Test;
 /// Connections survive a change of leader together with the features that they use.
 final class HeldConnectionsTest extends OnTestbed {
     /// These need no process. Each follows a handover on request.
-    private static final List<Disruption> CHANGES = List.of(STOP, PARTITION);
+    private static final List<Fault> CHANGES = List.of(STOP, PARTITION);
 
     private final Loads loads = new Loads(testbed);
 
@@ -46,7 +47,7 @@ final class HeldConnectionsTest extends OnTestbed {
         loads.finish();
     }
 
-    /// Each counter's ACL admits only one of the session's identities.
+    /// Each writer's ACL admits only one of the session's identities.
     @Test
     void aConnectionKeepsItsTlsSaslAndDigestIdentities() throws Exception {
         TlsFiles tls = TlsFiles.in(testbed.directory());
@@ -71,7 +72,7 @@ final class HeldConnectionsTest extends OnTestbed {
                 new Id("digest", DigestAuthenticationProvider.generateDigest("alice:secret")))) {
             // The client searches the list for null, which an immutable list rejects.
             List<ACL> acl = new ArrayList<>(List.of(new ACL(Perms.ALL, id)));
-            loads.add(new Counter(alice, alice, "/" + id.getScheme(), acl, Integer.BYTES));
+            loads.add(new WriterLoad(alice, alice, id.getScheme(), acl, Integer.BYTES));
         }
         survive(ensemble);
     }
@@ -80,7 +81,7 @@ final class HeldConnectionsTest extends OnTestbed {
     @Tag("long")
     void largeValuesInFlightAreWrittenOnce() throws Exception {
         Ensemble ensemble = testbed.proxiedEnsemble(3, Load.settings(Map.of())).start();
-        loads.addCounters(ensemble.members().subList(0, 2), 500_000);
+        loads.addWriters(ensemble.members().subList(0, 2), 500_000);
         survive(ensemble);
     }
 
@@ -90,10 +91,10 @@ final class HeldConnectionsTest extends OnTestbed {
         var settings = Map.of("localSessionsEnabled", "true", "localSessionsUpgradingEnabled", "true");
         Ensemble ensemble =
                 testbed.proxiedEnsemble(plan, Load.settings(settings)).start();
-        loads.addCounters(ensemble.member(1), ensemble.member(4));
+        loads.addWriters(ensemble.member(1), ensemble.member(4));
         StockClient upgraded = loads.connect(ensemble.member(4));
         upgraded.create("/upgraded", CreateMode.EPHEMERAL);
-        loads.add(new Counter(upgraded, upgraded, "/global", Counter.OPEN, Integer.BYTES));
+        loads.add(new WriterLoad(upgraded, upgraded, "global", WriterLoad.OPEN, Integer.BYTES));
 
         survive(ensemble);
 
@@ -107,8 +108,8 @@ final class HeldConnectionsTest extends OnTestbed {
         Ensemble ensemble = testbed.ensemble(3, Load.settings(Map.of("reconfigEnabled", "true", "skipACL", "yes")))
                 .start();
         Member removed = ensemble.member(3);
-        Disruption.handOverTo(removed);
-        loads.addCounters(ensemble.member(1), ensemble.member(2)).awaitProgress();
+        Ensemble.handOverTo(removed);
+        loads.addWriters(ensemble.member(1), ensemble.member(2)).awaitProgress();
         StockClient operator = loads.connect(ensemble.member(1));
 
         byte[] config = operator.admin().reconfigure(null, "3", null, -1, new Stat());
@@ -116,7 +117,7 @@ final class HeldConnectionsTest extends OnTestbed {
         assertThat(new String(config, UTF_8)).contains("server.1=", "server.2=").doesNotContain("server.3=");
         Member _ = Ensemble.leaderAmong(ensemble.allExcept(removed));
         loads.finish();
-        Counter.assertUndisturbed(operator);
+        WriterLoad.assertUndisturbed(operator);
     }
 
     @Test
@@ -135,8 +136,8 @@ final class HeldConnectionsTest extends OnTestbed {
         Member leader = ensemble.member(3);
         HangingDisk disk = testbed.closing(new HangingDisk(leader));
         ensemble.start();
-        loads.addCounters(ensemble.member(1), ensemble.member(2));
-        Disruption.handOverTo(leader);
+        loads.addWriters(ensemble.member(1), ensemble.member(2));
+        Ensemble.handOverTo(leader);
         loads.awaitProgress();
 
         StockClient writer = testbed.closing(StockClient.connect(ensemble.member(1)));

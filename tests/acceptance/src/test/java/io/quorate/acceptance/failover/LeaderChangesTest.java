@@ -1,14 +1,15 @@
 package io.quorate.acceptance.failover;
 
-import static io.quorate.acceptance.failover.Disruption.FREEZE;
-import static io.quorate.acceptance.failover.Disruption.HANDOVER;
-import static io.quorate.acceptance.failover.Disruption.KILL;
-import static io.quorate.acceptance.failover.Disruption.PARTITION;
-import static io.quorate.acceptance.failover.Disruption.STOP;
+import static io.quorate.acceptance.harness.Fault.FREEZE;
+import static io.quorate.acceptance.harness.Fault.HANDOVER;
+import static io.quorate.acceptance.harness.Fault.KILL;
+import static io.quorate.acceptance.harness.Fault.PARTITION;
+import static io.quorate.acceptance.harness.Fault.STOP;
 
 import io.quorate.acceptance.Agreement;
 import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Fault;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import java.util.Collections;
@@ -28,20 +29,20 @@ final class LeaderChangesTest extends OnTestbed {
     @Test
     @Tag("long")
     void clientsNoticeNoneOfAHundredChanges() throws Exception {
-        List<Disruption> ten =
+        List<Fault> ten =
                 List.of(STOP, KILL, HANDOVER, FREEZE, HANDOVER, KILL, STOP, HANDOVER, PARTITION, HANDOVER);
         survive(Collections.nCopies(10, ten).stream().flatMap(List::stream).toList());
     }
 
-    private void survive(List<Disruption> changes) throws Exception {
+    private void survive(List<Fault> changes) throws Exception {
         Ensemble ensemble = testbed.proxiedEnsemble(3, Load.settings(Map.of()));
         Member first = ensemble.member(1);
         Member second = ensemble.member(2);
         Member victim = ensemble.member(3).asProcess();
         ensemble.start();
         Loads loads = new Loads(testbed)
-                .addCounters(first, second)
-                .add(new CuratorLoad(List.of(first, second)))
+                .addWriters(first, second)
+                .add(new RecipeLoad(List.of(first, second)))
                 .add(ProgramLoad.kazoo(first, testbed.directory()))
                 .add(ProgramLoad.inC(second, testbed.directory()));
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import io.quorate.acceptance.Agreement;
 import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Fault;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
@@ -53,7 +54,7 @@ final class MixedFailoverTest extends OnTestbed {
     void clientsSurviveWhenQuorateSucceedsAZooKeeperLeader() throws Exception {
         Ensemble ensemble =
                 ensemble(List.of(QUORATE, QUORATE, APACHE), Map.of()).startLedBy(3);
-        loads.addCounters(ensemble.member(1), ensemble.member(2)).awaitProgress();
+        loads.addWriters(ensemble.member(1), ensemble.member(2)).awaitProgress();
         ensemble.member(3).stop();
         finish(ensemble);
     }
@@ -64,7 +65,7 @@ final class MixedFailoverTest extends OnTestbed {
         Ensemble ensemble = ensemble(
                         List.of(QUORATE, APACHE, APACHE, APACHE), Map.of("group.1", "1:2:3:4", "weight.1", "0"))
                 .start();
-        loads.addCounters(ensemble.member(1)).awaitProgress();
+        loads.addWriters(ensemble.member(1)).awaitProgress();
         ensemble.leader().stop();
         assertThat(ensemble.leader().flavor()).isEqualTo(APACHE);
         finish(ensemble);
@@ -77,7 +78,7 @@ final class MixedFailoverTest extends OnTestbed {
                 ensemble(List.of(zooKeeper, zooKeeper, QUORATE), Map.of()).startLedBy(2);
         Member leader = ensemble.member(2);
         Member follower = ensemble.member(3);
-        loads.addCounters(follower, follower).awaitProgress();
+        loads.addWriters(follower, follower).awaitProgress();
         TcpProxy link = ensemble.proxies().toQuorumPort(follower, leader);
 
         for (int i = 0; i < 3; i++) {
@@ -95,8 +96,8 @@ final class MixedFailoverTest extends OnTestbed {
     void aZooKeeperFollowerFindsTheSuccessorAfterAHandover() throws Exception {
         Ensemble ensemble =
                 ensemble(List.of(QUORATE, APACHE, QUORATE), Map.of()).startLedBy(3);
-        loads.addCounters(ensemble.member(1));
-        loads.survive(List.of(Disruption.HANDOVER, Disruption.STOP), ensemble, ensemble.member(3));
+        loads.addWriters(ensemble.member(1));
+        loads.survive(List.of(Fault.HANDOVER, Fault.STOP), ensemble, ensemble.member(3));
         finish(ensemble);
     }
 
@@ -111,7 +112,7 @@ final class MixedFailoverTest extends OnTestbed {
                 ensemble.awaitServing();
                 try (var session = new RawSession(ensemble.member(2), Load.SESSION_MILLIS)) {
                     Future<?> client = threads.submit(() -> writeAndSyncUntilClosed(session));
-                    Disruption.handOverTo(ensemble.member(round % 2 == 0 ? 1 : 3));
+                    Ensemble.handOverTo(ensemble.member(round % 2 == 0 ? 1 : 3));
                     client.get();
                 }
             }

@@ -9,12 +9,16 @@ import io.quorate.acceptance.Flood;
 import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.FileFault;
+import io.quorate.acceptance.harness.FileFault.Harm;
+import io.quorate.acceptance.harness.FileFault.Target;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
-import io.quorate.acceptance.healing.Fault.Target;
+import io.quorate.acceptance.load.Digests;
+import io.quorate.acceptance.load.Writers;
 import io.quorate.acceptance.secure.QuorumTls;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
@@ -46,58 +50,58 @@ final class OneServerTest extends OnTestbed {
     }
 
     static Stream<Arguments> matrix() {
-        return Fault.all().stream()
+        return FileFault.all().stream()
                 .flatMap(fault -> Stream.of(Mode.FOLLOWER, Mode.LEADER).map(role -> Arguments.of(fault, role)));
     }
 
-    static List<Fault> ofTheHistory() {
+    static List<FileFault> ofTheHistory() {
         return List.of(
-                new Fault(Harm.FLIPPED_BIT, Target.NEWEST_LOG),
-                new Fault(Harm.MISSING_FILE, Target.OLDER_LOG),
-                new Fault(Harm.TRUNCATION, Target.ONLY_SNAPSHOT),
-                new Fault(Harm.ZEROED_BLOCK, Target.ACCEPTED_EPOCH),
-                new Fault(Harm.MISSING_FILE, Target.ALL_LOGS),
-                Fault.EMPTY_DIRECTORY);
+                new FileFault(Harm.FLIPPED_BIT, Target.NEWEST_LOG),
+                new FileFault(Harm.MISSING_FILE, Target.OLDER_LOG),
+                new FileFault(Harm.TRUNCATION, Target.NEWEST_SNAPSHOT),
+                new FileFault(Harm.ZEROED_BLOCK, Target.ACCEPTED_EPOCH),
+                new FileFault(Harm.MISSING_FILE, Target.ALL_LOGS),
+                FileFault.EMPTY_DIRECTORY);
     }
 
     @Test
     void aLeaderWithAFlippedBitInItsLogHealsAtItsStart() throws Exception {
-        aStoppedServerHealsAtItsStart(new Fault(Harm.FLIPPED_BIT, Target.NEWEST_LOG), Mode.LEADER);
+        aStoppedServerHealsAtItsStart(new FileFault(Harm.FLIPPED_BIT, Target.NEWEST_LOG), Mode.LEADER);
     }
 
     @Test
     void aFollowerThatHasLostAllFilesRejoins() throws Exception {
-        aStoppedServerHealsAtItsStart(Fault.EMPTY_DIRECTORY, Mode.FOLLOWER);
+        aStoppedServerHealsAtItsStart(FileFault.EMPTY_DIRECTORY, Mode.FOLLOWER);
     }
 
     @Test
     void aFollowerFindsTheDamageInItsOnlySnapshotWhileItRuns() throws Exception {
-        aRunningServerFindsTheDamage(new Fault(Harm.ZEROED_BLOCK, Target.ONLY_SNAPSHOT), Mode.FOLLOWER);
+        aRunningServerFindsTheDamage(new FileFault(Harm.ZEROED_BLOCK, Target.NEWEST_SNAPSHOT), Mode.FOLLOWER);
     }
 
     @ParameterizedTest
     @MethodSource("matrix")
     @Tag("long")
-    void aStoppedServerHealsAtItsStart(Fault fault, Mode role) throws Exception {
+    void aStoppedServerHealsAtItsStart(FileFault fault, Mode role) throws Exception {
         Ensemble ensemble = files.ensemble(testbed, ALL_QUORATE, Map.of()).start();
-        Load load = testbed.closing(new Load(ensemble));
-        Member victim = inRole(ensemble, role);
-        damageAndRestart(victim, victim.data(), fault, load);
+        Writers writers = startWriters(ensemble);
+        Member victim = ensemble.inRole(role);
+        damageAndRestart(victim, victim.data(), fault, writers);
         // From here on, each election and each write needs the healed server.
         Eventually.holds(victim + " may vote", () -> !victim.ask("cond").contains("rejoining"));
         Member leader = ensemble.leader();
         (leader == victim ? ensemble.followers().getFirst() : leader).stop();
         ensemble.awaitServing();
-        assertFilesAreWhole(victim, load.finish());
+        assertFilesAreWhole(victim, finish(writers, ensemble));
     }
 
     @ParameterizedTest
     @MethodSource("matrix")
     @Tag("long")
-    void aRunningServerFindsTheDamage(Fault fault, Mode role) throws Exception {
+    void aRunningServerFindsTheDamage(FileFault fault, Mode role) throws Exception {
         Ensemble ensemble = files.ensemble(testbed, ALL_QUORATE, FAST_CHECK).start();
-        Load load = testbed.closing(new Load(ensemble));
-        Member victim = inRole(ensemble, role);
+        Writers writers = startWriters(ensemble);
+        Member victim = ensemble.inRole(role);
         if (fault.target() == Target.NEWEST_LOG) {
             // Each flush rewrites the last block, which would undo the damage in a short log.
             Flood.createThrough(List.of(victim), "/several-blocks", 200);
@@ -114,38 +118,38 @@ final class OneServerTest extends OnTestbed {
             assertThat(victim.data().snapshots()).isNotEmpty();
             assertThat(victim.data().acceptedEpoch()).exists();
         });
-        assertFilesAreWhole(victim, load.finish());
+        assertFilesAreWhole(victim, finish(writers, ensemble));
     }
 
     @ParameterizedTest
     @MethodSource("ofTheHistory")
     @Tag("long")
-    void withADataLogDirTlsAndLargeValues(Fault fault) throws Exception {
+    void withADataLogDirTlsAndLargeValues(FileFault fault) throws Exception {
         Ensemble ensemble = QuorumTls.configure(files.ensemble(testbed, ALL_QUORATE, Map.of("sslQuorum", "true")));
         Member victim = ensemble.member(1);
         DataFiles log = PreparedFiles.separateLog(victim);
-        Load load = testbed.closing(new Load(ensemble.start()));
+        Writers writers = startWriters(ensemble.start());
         try (StockClient client = StockClient.connect(victim)) {
             for (int i = 0; i < 8; i++) {
                 client.create("/large-" + i, new byte[1_000_000]);
             }
         }
-        damageAndRestart(victim, log, fault, load);
-        assertThat(load.finish().znodes()).containsKey("/large-7");
+        damageAndRestart(victim, log, fault, writers);
+        assertThat(finish(writers, ensemble).znodes()).containsKey("/large-7");
     }
 
     @ParameterizedTest
     @MethodSource("ofTheHistory")
     @Tag("long")
-    void underALeaderThatIsZooKeeper(Fault fault) throws Exception {
+    void underALeaderThatIsZooKeeper(FileFault fault) throws Exception {
         Ensemble ensemble =
                 files.ensemble(testbed, List.of(QUORATE, APACHE, APACHE), Map.of("admin.enableServer", "true"));
         Member victim = ensemble.member(1);
         ensemble.allExcept(victim).forEach(Member::start);
         ensemble.awaitServing();
-        Load load = testbed.closing(new Load(ensemble.start()));
-        damageAndRestart(victim, victim.data(), fault, load);
-        assertFilesAreWhole(victim, load.finish());
+        Writers writers = startWriters(ensemble.start());
+        damageAndRestart(victim, victim.data(), fault, writers);
+        assertFilesAreWhole(victim, finish(writers, ensemble));
     }
 
     /// The set-aside files and the new small files must not disturb ZooKeeper.
@@ -153,24 +157,44 @@ final class OneServerTest extends OnTestbed {
     @Tag("long")
     void aHealedDirectoryOpensInZooKeeper() throws Exception {
         Ensemble ensemble = files.ensemble(testbed, ALL_QUORATE, Map.of()).start();
-        Load load = testbed.closing(new Load(ensemble));
-        Member victim = inRole(ensemble, Mode.FOLLOWER);
-        damageAndRestart(victim, victim.data(), new Fault(Harm.FLIPPED_BIT, Target.OLDER_LOG), load);
-        TreeImage image = load.finish();
+        Writers writers = startWriters(ensemble);
+        Member victim = ensemble.inRole(Mode.FOLLOWER);
+        damageAndRestart(victim, victim.data(), new FileFault(Harm.FLIPPED_BIT, Target.OLDER_LOG), writers);
+        TreeImage image = finish(writers, ensemble);
         victim.stop();
         victim.start(APACHE);
         ensemble.awaitServing();
         assertThat(TreeImage.through(victim).differences(image)).isEmpty();
     }
 
-    private static Member inRole(Ensemble ensemble, Mode role) {
-        return role == Mode.LEADER ? ensemble.leader() : ensemble.followers().getFirst();
+    private Writers startWriters(Ensemble ensemble) throws Exception {
+        Writers writers = testbed.closing(new Writers(ensemble, 2));
+        writers.awaitProgress();
+        return writers;
     }
 
-    private static void damageAndRestart(Member victim, DataFiles log, Fault fault, Load load) throws Exception {
+    /// Stops the clients. Asserts that the running servers have the same tree and digest, and every acknowledged write.
+    private static TreeImage finish(Writers writers, Ensemble ensemble) throws Exception {
+        writers.awaitProgress();
+        writers.pause();
+        List<Member> servers = ensemble.running();
+        long before = Digests.newestZxid(servers);
+        Eventually.passes("writes cause another digest", () -> {
+            try (StockClient client = StockClient.connect(servers)) {
+                Flood.create(client.zk(), "/digest-" + client.zk().getSessionId(), Digests.TXNS_PER_DIGEST);
+            }
+        });
+        Digests.assertEqual(servers, before);
+        TreeImage image = writers.pauseAndVerify(ensemble);
+        assertThat(image.znodes()).containsKeys("/in-snapshot/99-", "/in-log/39-");
+        return image;
+    }
+
+    private static void damageAndRestart(Member victim, DataFiles log, FileFault fault, Writers writers)
+            throws Exception {
         victim.kill();
         Path _ = fault.applyTo(victim.data(), log);
-        load.awaitProgress();
+        writers.awaitProgress();
         victim.start();
         Mode _ = victim.awaitServing();
     }

@@ -168,23 +168,24 @@ public final class Looking implements Role {
             giveUpWithoutQuorum();
             return tryEnterReadOnly() ? new ReadOnly(context, pipeline, this) : this;
         }
+        if (designated == null && election.hasChangedItsVote()) {
+            // The candidate that had this vote may have won with it, and would wait for this server.
+            election.announceState();
+        }
         // The winner may have failed, or may not be able to receive. Its electors may have failed or left.
         long patienceNanos = isHandOver
                 ? settings.failover().handOverNanos()
                 : context.leaderTimeout().startAttempt();
         return switch (election.state()) {
             case LEADING -> new Leading(context, pipeline, patienceNanos, isHandOver);
-            case FOLLOWING, OBSERVING -> follow(isHandOver || answersSoon() ? patienceNanos : Long.MAX_VALUE);
+            case FOLLOWING, OBSERVING ->
+                new Following(
+                        context,
+                        pipeline,
+                        election.vote().leader(),
+                        isHandOver || answersSoon() ? patienceNanos : Long.MAX_VALUE);
             case LOOKING -> this;
         };
-    }
-
-    private Role follow(long patienceNanos) {
-        if (designated == null && election.hasChangedItsVote()) {
-            // The candidate that had this vote may have won with it, and would wait for this server.
-            election.announceState();
-        }
-        return new Following(context, pipeline, election.vote().leader(), patienceNanos);
     }
 
     /// ZooKeeper's leader writes a snapshot before it answers, and a rejoining server waits for its admission.

@@ -469,7 +469,7 @@ public final class Election {
         }
         if (vote.round() == round) {
             thisRound.add(received.ofThisRound());
-            if (vote.leader().equals(self) ? thisRound.isQuorumFor(received) : thisRound.confirmsLeaderOf(received)) {
+            if (vote.leader().equals(self) ? isElectedByFollowers(received) : thisRound.confirmsLeaderOf(received)) {
                 decide(vote);
                 return;
             }
@@ -479,6 +479,13 @@ public final class Election {
             round = vote.round();
             decide(vote);
         }
+    }
+
+    /// A server may change its vote while its electors already follow it, and they do not vote again. So its first
+    /// vote still counts, unless the better candidate has a quorum.
+    private boolean isElectedByFollowers(ReceivedVote follower) {
+        return thisRound.isQuorumFor(follower)
+                || (!thisRound.isQuorumFor(ownVote()) && thisRound.isQuorumWith(self, follower));
     }
 
     /// Whether this server is a candidate and its history is at least as recent as `vote` claims.

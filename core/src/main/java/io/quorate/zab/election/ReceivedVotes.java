@@ -67,6 +67,13 @@ final class ReceivedVotes {
                 || (isChangeAbandoned() && configurations.current().isQuorum(supporters));
     }
 
+    /// Whether `voter` and the servers that agree with `received` are a quorum.
+    boolean isQuorumWith(ServerId voter, ReceivedVote received) {
+        Set<ServerId> supporters = new TreeSet<>(supporters(received));
+        supporters.add(voter);
+        return configurations.isQuorum(supporters);
+    }
+
     /// Whether all voters except the `absent` ones agree with `received`.
     boolean isUnanimousFor(ReceivedVote received, Set<ServerId> absent) {
         List<ServerId> supporters = supporters(received);

@@ -172,6 +172,33 @@ class ElectionTest {
         assertThat(one.state()).isEqualTo(ServerState.LEADING);
     }
 
+    /// The former leader returns from a pause just as the others elect server 3. Two against two would wait for a
+    /// timeout.
+    @Test
+    void candidateThatHasChangedItsVoteLeadsTheQuorumThatFollowsIt() {
+        Election candidate = start(3, participants(4), Zxid.ZERO, 0);
+        Vote forThree = candidate.vote();
+        receive(candidate, 4, ServerState.LOOKING, new Vote(new ServerId(4), Zxid.ZERO, forThree.round(), 0));
+
+        receive(candidate, 1, ServerState.FOLLOWING, forThree);
+        assertThat(state(3)).isEqualTo(ServerState.LOOKING);
+        receive(candidate, 2, ServerState.FOLLOWING, forThree);
+
+        assertThat(state(3)).isEqualTo(ServerState.LEADING);
+    }
+
+    @Test
+    void candidateKeepsItsChangedVoteIfThatHasAQuorum() {
+        Election candidate = start(2, three, Zxid.ZERO, 0);
+        Vote forTwo = candidate.vote();
+        receive(candidate, 3, ServerState.LOOKING, new Vote(new ServerId(3), Zxid.ZERO, forTwo.round(), 0));
+
+        receive(candidate, 1, ServerState.FOLLOWING, forTwo);
+        pass(1);
+
+        assertThat(leader(2)).isEqualTo(new ServerId(3));
+    }
+
     @Test
     void leaderIsFollowedOnlyAfterItsOwnNotification() {
         Election two = start(2, three, Zxid.ZERO, 0);

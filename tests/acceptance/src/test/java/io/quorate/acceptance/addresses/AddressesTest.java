@@ -1,4 +1,4 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.addresses;
 
 import static io.quorate.acceptance.harness.Flavor.APACHE;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;

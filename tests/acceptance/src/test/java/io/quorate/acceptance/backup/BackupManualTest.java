@@ -1,11 +1,13 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Flood;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.TreeImage;
 import io.quorate.harness.Command;
 import io.quorate.harness.Ports;
 import java.io.IOException;

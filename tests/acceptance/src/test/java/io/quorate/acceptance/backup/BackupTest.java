@@ -1,4 +1,4 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.backup;
 
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Flood;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.TreeImage;
 import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Command;
 import java.nio.file.Path;

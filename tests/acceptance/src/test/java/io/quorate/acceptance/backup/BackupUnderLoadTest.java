@@ -1,12 +1,15 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.backup;
 
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Flood;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
+import io.quorate.acceptance.harness.Stalls;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Worker;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

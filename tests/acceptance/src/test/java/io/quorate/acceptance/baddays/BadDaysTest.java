@@ -27,7 +27,6 @@ import org.junit.jupiter.api.condition.OS;
 /// - `baddays.seed`: draws other schedules; default: 1
 /// - `baddays.together`: how many schedules run at the same time; default: 3
 @Tag("long")
-@Tag("alone")
 @EnabledOnOs(OS.LINUX)
 final class BadDaysTest extends OnTestbed {
     private static final Path REPORT = Archive.TARGET.resolve("bad-days");

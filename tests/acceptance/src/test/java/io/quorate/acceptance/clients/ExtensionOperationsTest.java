@@ -1,9 +1,10 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.clients;
 
 import static io.quorate.acceptance.harness.Flavor.APACHE;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.harness.Agreement;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;

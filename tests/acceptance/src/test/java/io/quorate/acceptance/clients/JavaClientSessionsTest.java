@@ -1,4 +1,4 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.clients;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,11 +1,14 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.disks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.harness.Agreement;
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Flood;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.TreeImage;
 import io.quorate.acceptance.harness.Volume;
 import io.quorate.acceptance.load.Writers;
 import io.quorate.harness.Eventually;

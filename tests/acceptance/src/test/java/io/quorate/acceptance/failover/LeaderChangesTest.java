@@ -6,12 +6,12 @@ import static io.quorate.acceptance.harness.Fault.KILL;
 import static io.quorate.acceptance.harness.Fault.PARTITION;
 import static io.quorate.acceptance.harness.Fault.STOP;
 
-import io.quorate.acceptance.Agreement;
-import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.harness.Agreement;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Fault;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
+import io.quorate.acceptance.harness.TreeImage;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +29,7 @@ final class LeaderChangesTest extends OnTestbed {
     @Test
     @Tag("long")
     void clientsNoticeNoneOfAHundredChanges() throws Exception {
-        List<Fault> ten =
-                List.of(STOP, KILL, HANDOVER, FREEZE, HANDOVER, KILL, STOP, HANDOVER, PARTITION, HANDOVER);
+        List<Fault> ten = List.of(STOP, KILL, HANDOVER, FREEZE, HANDOVER, KILL, STOP, HANDOVER, PARTITION, HANDOVER);
         survive(Collections.nCopies(10, ten).stream().flatMap(List::stream).toList());
     }
 

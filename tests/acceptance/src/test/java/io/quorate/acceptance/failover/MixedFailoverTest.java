@@ -5,14 +5,14 @@ import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.quorate.acceptance.Agreement;
-import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.harness.Agreement;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Fault;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.RawSession;
+import io.quorate.acceptance.harness.TreeImage;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
 import io.quorate.harness.TcpProxy;

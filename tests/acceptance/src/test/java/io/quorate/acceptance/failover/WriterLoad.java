@@ -2,9 +2,9 @@ package io.quorate.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.Stalls;
-import io.quorate.acceptance.Worker;
+import io.quorate.acceptance.harness.Stalls;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Worker;
 import io.quorate.acceptance.load.Ledger;
 import io.quorate.acceptance.load.Writers;
 import java.time.Duration;

@@ -1,11 +1,8 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.ApacheReader.Restored;
-import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.ApacheReader.Restored;
 import io.quorate.harness.Eventually;
 import java.util.List;
 

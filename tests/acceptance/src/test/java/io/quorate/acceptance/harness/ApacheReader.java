@@ -1,10 +1,7 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.DataFiles;
-import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Member;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,5 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.harness;
 
-import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.StockClient;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;

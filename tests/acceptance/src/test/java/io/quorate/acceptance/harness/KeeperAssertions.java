@@ -1,4 +1,4 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

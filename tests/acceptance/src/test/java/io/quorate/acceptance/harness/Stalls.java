@@ -1,4 +1,4 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.harness;
 
 import java.time.Duration;
 

@@ -1,9 +1,5 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.harness;
 
-import io.quorate.acceptance.harness.DataFiles;
-import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Member;
-import io.quorate.acceptance.harness.StockClient;
 import io.quorate.harness.Eventually;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.harness;
 
-import io.quorate.acceptance.harness.StockClient;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Failures;
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package io.quorate.acceptance.healing;
 
-import io.quorate.acceptance.Agreement;
-import io.quorate.acceptance.Flood;
-import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.harness.Agreement;
 import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Flood;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.TreeImage;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.quorate.acceptance.load;
 
-import io.quorate.acceptance.TreeImage;
-import io.quorate.acceptance.Worker;
+import io.quorate.acceptance.harness.TreeImage;
+import io.quorate.acceptance.harness.Worker;
 import java.time.Duration;
 import java.util.List;
 import org.apache.zookeeper.ZooKeeper;

@@ -2,7 +2,7 @@ package io.quorate.acceptance.load;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.harness.TreeImage;
 import io.quorate.harness.Failures;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.quorate.acceptance.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.Stalls;
-import io.quorate.acceptance.Worker;
+import io.quorate.acceptance.harness.Stalls;
+import io.quorate.acceptance.harness.Worker;
 import io.quorate.harness.Eventually;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,7 +79,13 @@ public final class Contenders implements AutoCloseable {
         for (Contender contender : contenders) {
             Eventually.holds(
                     "the cache has the last version",
-                    () -> contender.cache.get(Hold.STORE).orElseThrow().getStat().getVersion() == version);
+                    () -> contender
+                                    .cache
+                                    .get(Hold.STORE)
+                                    .orElseThrow()
+                                    .getStat()
+                                    .getVersion()
+                            == version);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.quorate.acceptance.load;
 
-import io.quorate.acceptance.Worker;
+import io.quorate.acceptance.harness.Worker;
 import io.quorate.harness.Eventually;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;

@@ -3,8 +3,8 @@ package io.quorate.acceptance.load;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.TreeImage;
 import io.quorate.acceptance.load.PlainRequests.Content;
 import java.time.Duration;
 import java.util.ArrayList;

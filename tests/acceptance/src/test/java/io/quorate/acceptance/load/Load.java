@@ -1,10 +1,10 @@
 package io.quorate.acceptance.load;
 
-import io.quorate.acceptance.Stalls;
-import io.quorate.acceptance.TreeImage;
-import io.quorate.acceptance.Worker;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.Stalls;
+import io.quorate.acceptance.harness.TreeImage;
+import io.quorate.acceptance.harness.Worker;
 import io.quorate.client.Coordinator;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.TcpProxy;

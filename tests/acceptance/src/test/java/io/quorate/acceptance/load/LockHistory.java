@@ -1,6 +1,6 @@
 package io.quorate.acceptance.load;
 
-import io.quorate.acceptance.Worker;
+import io.quorate.acceptance.harness.Worker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;

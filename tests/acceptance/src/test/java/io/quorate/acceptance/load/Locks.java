@@ -2,8 +2,8 @@ package io.quorate.acceptance.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.TreeImage;
-import io.quorate.acceptance.Worker;
+import io.quorate.acceptance.harness.TreeImage;
+import io.quorate.acceptance.harness.Worker;
 import io.quorate.client.Coordinator;
 import io.quorate.client.Lease;
 import io.quorate.client.LeaseLostException;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.TreeImage;
 import io.quorate.harness.Eventually;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

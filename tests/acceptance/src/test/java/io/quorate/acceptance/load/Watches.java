@@ -2,7 +2,7 @@ package io.quorate.acceptance.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.harness.TreeImage;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,11 +1,11 @@
 package io.quorate.acceptance.load;
 
-import io.quorate.acceptance.Agreement;
-import io.quorate.acceptance.Stalls;
-import io.quorate.acceptance.TreeImage;
-import io.quorate.acceptance.Worker;
+import io.quorate.acceptance.harness.Agreement;
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Stalls;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.TreeImage;
+import io.quorate.acceptance.harness.Worker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,16 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.harness.Agreement;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Flood;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.TreeImage;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
 import java.nio.charset.StandardCharsets;

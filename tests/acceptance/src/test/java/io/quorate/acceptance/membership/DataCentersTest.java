@@ -1,4 +1,4 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.membership;
 
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static java.nio.charset.StandardCharsets.UTF_8;

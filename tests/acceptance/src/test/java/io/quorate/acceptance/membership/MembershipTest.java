@@ -1,11 +1,12 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.membership;
 
-import static io.quorate.acceptance.KeeperAssertions.assertFails;
 import static io.quorate.acceptance.harness.Flavor.APACHE;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
+import static io.quorate.acceptance.harness.KeeperAssertions.assertFails;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.harness.Agreement;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;

@@ -1,6 +1,6 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.membership;
 
-import static io.quorate.acceptance.KeeperAssertions.assertFails;
+import static io.quorate.acceptance.harness.KeeperAssertions.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;

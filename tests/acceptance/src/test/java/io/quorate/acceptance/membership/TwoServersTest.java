@@ -1,4 +1,4 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.membership;
 
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;

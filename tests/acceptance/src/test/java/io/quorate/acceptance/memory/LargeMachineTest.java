@@ -1,4 +1,4 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,7 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Worker;
 import io.quorate.acceptance.load.Writers;
 import io.quorate.harness.Eventually;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

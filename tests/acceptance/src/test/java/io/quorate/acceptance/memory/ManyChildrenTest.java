@@ -1,8 +1,8 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.memory;
 
-import static io.quorate.acceptance.KeeperAssertions.assertFails;
 import static io.quorate.acceptance.harness.Flavor.APACHE;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
+import static io.quorate.acceptance.harness.KeeperAssertions.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;

@@ -4,13 +4,13 @@ import static io.quorate.acceptance.harness.Flavor.APACHE;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.Agreement;
-import io.quorate.acceptance.Worker;
+import io.quorate.acceptance.harness.Agreement;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Worker;
 import io.quorate.acceptance.load.Load;
 import java.time.Duration;
 import java.util.ArrayList;

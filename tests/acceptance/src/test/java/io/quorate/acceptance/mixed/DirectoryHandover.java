@@ -5,15 +5,15 @@ import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.Agreement;
-import io.quorate.acceptance.ApacheReader;
-import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.harness.Agreement;
+import io.quorate.acceptance.harness.ApacheReader;
 import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.TreeImage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;

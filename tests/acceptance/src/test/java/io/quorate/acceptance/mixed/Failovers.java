@@ -2,14 +2,14 @@ package io.quorate.acceptance.mixed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.Agreement;
-import io.quorate.acceptance.ApacheReader;
-import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.harness.Agreement;
+import io.quorate.acceptance.harness.ApacheReader;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Fault;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.TreeImage;
 import io.quorate.harness.Eventually;
 import java.util.HashSet;
 import java.util.List;

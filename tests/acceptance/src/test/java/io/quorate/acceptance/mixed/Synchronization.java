@@ -2,14 +2,14 @@ package io.quorate.acceptance.mixed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.Agreement;
-import io.quorate.acceptance.Flood;
-import io.quorate.acceptance.TreeImage;
-import io.quorate.acceptance.UncommittedTxn;
+import io.quorate.acceptance.harness.Agreement;
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Flood;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.TreeImage;
+import io.quorate.acceptance.harness.UncommittedTxn;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

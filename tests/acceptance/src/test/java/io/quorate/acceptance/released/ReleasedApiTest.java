@@ -41,12 +41,10 @@ final class ReleasedApiTest {
         }
 
         List<String> added = today().newInnerTypes(released);
-        assertThat(added)
-                .withFailMessage("""
+        assertThat(added).withFailMessage("""
                         These inner types have become reachable from the API, so the next release would have to keep them:
                           %s
                         Take them out of the public and protected members of API types, or make them package-private.
-                        If a type is meant for users, name it in docs/api.md and in ApiListing.PROMISED.""", String.join("\n  ", added))
-                .isEmpty();
+                        If a type is meant for users, name it in docs/api.md and in ApiListing.PROMISED.""", String.join("\n  ", added)).isEmpty();
     }
 }

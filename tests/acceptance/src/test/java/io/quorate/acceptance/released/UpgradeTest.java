@@ -2,13 +2,13 @@ package io.quorate.acceptance.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.Agreement;
-import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.harness.Agreement;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.TreeImage;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,10 +2,10 @@ package io.quorate.acceptance.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.Stalls;
-import io.quorate.acceptance.Worker;
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Stalls;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Worker;
 import io.quorate.harness.Eventually;
 import java.util.HashSet;
 import java.util.Random;

@@ -2,11 +2,11 @@ package io.quorate.acceptance.runbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.TreeImage;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Srvr;

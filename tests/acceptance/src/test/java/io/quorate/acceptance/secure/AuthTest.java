@@ -1,6 +1,6 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.secure;
 
-import static io.quorate.acceptance.KeeperAssertions.assertFails;
+import static io.quorate.acceptance.harness.KeeperAssertions.assertFails;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 

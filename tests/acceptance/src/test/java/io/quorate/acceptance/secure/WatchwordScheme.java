@@ -1,4 +1,4 @@
-package io.quorate.acceptance;
+package io.quorate.acceptance.secure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

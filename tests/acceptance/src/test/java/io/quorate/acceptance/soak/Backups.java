@@ -3,14 +3,14 @@ package io.quorate.acceptance.soak;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.ApacheReader;
-import io.quorate.acceptance.TreeImage;
+import io.quorate.acceptance.harness.ApacheReader;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.EnsembleProxies;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Http;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.TreeImage;
 import io.quorate.acceptance.load.Load;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Failures;

@@ -3,10 +3,10 @@ package io.quorate.acceptance.soak;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.TreeImage;
 import io.quorate.acceptance.load.Load;
 import io.quorate.acceptance.soak.Plan.Step;
 import io.quorate.acceptance.soak.report.Gauge;

@@ -3,10 +3,10 @@ package io.quorate.acceptance.soak;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
+import io.quorate.acceptance.harness.TreeImage;
 import io.quorate.acceptance.released.ReleaseBuild;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;

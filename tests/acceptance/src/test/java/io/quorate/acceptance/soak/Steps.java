@@ -2,7 +2,6 @@ package io.quorate.acceptance.soak;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.TreeImage;
 import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.EnsembleProxies;
@@ -12,6 +11,7 @@ import io.quorate.acceptance.harness.HangingDisk;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.harness.TreeImage;
 import io.quorate.acceptance.load.Load;
 import io.quorate.acceptance.soak.Plan.Step;
 import io.quorate.harness.Eventually;

@@ -1,7 +1,7 @@
 package io.quorate.acceptance.storm;
 
-import io.quorate.acceptance.Stalls;
-import io.quorate.acceptance.Worker;
+import io.quorate.acceptance.harness.Stalls;
+import io.quorate.acceptance.harness.Worker;
 import io.quorate.simulation.world.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

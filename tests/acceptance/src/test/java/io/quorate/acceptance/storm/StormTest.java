@@ -2,8 +2,8 @@ package io.quorate.acceptance.storm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.ApacheReader;
-import io.quorate.acceptance.ApacheReader.Restored;
+import io.quorate.acceptance.harness.ApacheReader;
+import io.quorate.acceptance.harness.ApacheReader.Restored;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Fault;
 import io.quorate.acceptance.harness.Member;

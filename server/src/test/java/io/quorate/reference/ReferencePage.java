@@ -41,7 +41,8 @@ public final class ReferencePage {
         while (!lines.get(first - 1).startsWith("| ---")) {
             first++;
         }
-        lines.subList(first, first + lines.subList(first, lines.size()).indexOf("")).clear();
+        lines.subList(first, first + lines.subList(first, lines.size()).indexOf(""))
+                .clear();
         lines.addAll(first, rows.stream().map(ReferencePage::row).toList());
     }
 

@@ -40,8 +40,7 @@ public record DynamicFiles(FileSource source, Consumer<String> warnings) {
     /// @param file the static file; null if there is none
     static Configurations read(ConfigValues values, Map<String, String> entries, @Nullable Path file)
             throws InvalidConfigException {
-        return new DynamicFiles(DynamicFiles::text, values::warn)
-                .read(entries, file, values.flag("reconfigEnabled"));
+        return new DynamicFiles(DynamicFiles::text, values::warn).read(entries, file, values.flag("reconfigEnabled"));
     }
 
     /// Reads the membership through `source`, as if `reconfigEnabled` were true.

@@ -110,13 +110,14 @@ final class KeyReferenceTest {
     @Test
     void everyKeyIsDeclaredOnceAndIsReadWithAValidDefault(@TempDir Path directory) throws Exception {
         Set<String> read = new HashSet<>(Set.of("superUser"));
-        TreeMap<String, String> entries = new TreeMap<>(ConfigText.parse(ALL_FEATURES).entries()) {
-            @Override
-            public @Nullable String get(Object key) {
-                read.add(key.toString());
-                return super.get(key);
-            }
-        };
+        TreeMap<String, String> entries =
+                new TreeMap<>(ConfigText.parse(ALL_FEATURES).entries()) {
+                    @Override
+                    public @Nullable String get(Object key) {
+                        read.add(key.toString());
+                        return super.get(key);
+                    }
+                };
         for (String key : KnownKeys.with(Trait.IMPLEMENTED)) {
             if (!KnownKeys.declared(key).defaultValue().isEmpty()) {
                 entries.putIfAbsent(key, KnownKeys.declared(key).defaultValue());

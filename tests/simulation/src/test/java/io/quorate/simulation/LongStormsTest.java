@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 final class LongStormsTest {
     private static final long SEEDS_OF_A_SHARD = 10_000;
-    private static final long FIRST = Long.getLong("tests.firstSeed", 1) + (Shard.current().number() - 1) * SEEDS_OF_A_SHARD;
+    private static final long FIRST =
+            Long.getLong("tests.firstSeed", 1) + (Shard.current().number() - 1) * SEEDS_OF_A_SHARD;
 
     /// Situations that need hundreds or thousands of storms.
     private static final List<String> SELDOM = List.of(
@@ -55,7 +56,9 @@ final class LongStormsTest {
 
     @Test
     void stormsPassWithTheSmallestAndLargestEnsembles() throws InterruptedException {
-        print("--servers 1, 2, 7", storms(StormOptions.DEFAULT, List.of(1, 2, 7)).pass(FIRST, 60));
+        print(
+                "--servers 1, 2, 7",
+                storms(StormOptions.DEFAULT, List.of(1, 2, 7)).pass(FIRST, 60));
     }
 
     @Test

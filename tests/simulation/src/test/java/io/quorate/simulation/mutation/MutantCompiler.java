@@ -21,8 +21,8 @@ import javax.tools.ToolProvider;
 /// Compiles a few sources in memory, against the current class path. Not thread-safe.
 final class MutantCompiler implements Closeable {
     /// Without line numbers, only the classes that a mutation changes get other bytecode.
-    private static final List<String> OPTIONS =
-            List.of("-g:none", "-proc:none", "-nowarn", "-implicit:none", "-classpath", System.getProperty("java.class.path"));
+    private static final List<String> OPTIONS = List.of(
+            "-g:none", "-proc:none", "-nowarn", "-implicit:none", "-classpath", System.getProperty("java.class.path"));
 
     private final JavaCompiler compiler;
 

@@ -15,13 +15,15 @@ final class MutationTable {
 
     static long seedOf(Mutation mutation) throws IOException {
         List<String> lines = Files.readAllLines(FILE);
-        return Long.parseLong(lines.get(rowOf(mutation, lines)).split("\\|", -1)[3].strip());
+        return Long.parseLong(
+                lines.get(rowOf(mutation, lines)).split("\\|", -1)[3].strip());
     }
 
     static void write(Mutation mutation, Run failed) throws IOException {
         List<String> lines = new ArrayList<>(Files.readAllLines(FILE));
         lines.set(
-                rowOf(mutation, lines), "| %s | %s | %d |".formatted(mutation.title(), failed.failureKind(), failed.seed()));
+                rowOf(mutation, lines),
+                "| %s | %s | %d |".formatted(mutation.title(), failed.failureKind(), failed.seed()));
         Files.write(FILE, lines);
     }
 
@@ -32,6 +34,7 @@ final class MutationTable {
                 return i;
             }
         }
-        throw new AssertionError("%s lacks the mutation %s. Add the row '%s ? | 1 |'.".formatted(FILE, mutation.name(), start));
+        throw new AssertionError(
+                "%s lacks the mutation %s. Add the row '%s ? | 1 |'.".formatted(FILE, mutation.name(), start));
     }
 }

@@ -88,6 +88,7 @@ final class MutationTest {
                 .findFirst()
                 .orElseThrow();
 
-        assertThat(search.find(mutation, MutationTable.seedOf(mutation), FEW_SEEDS)).isNotNull();
+        assertThat(search.find(mutation, MutationTable.seedOf(mutation), FEW_SEEDS))
+                .isNotNull();
     }
 }

@@ -31,7 +31,11 @@ public record SeedSearch<R extends Run>(LongFunction<R> ofSeed, Function<R, Stri
     public Runs<R> cover(long first, long min, long max, List<String> situations) throws InterruptedException {
         Runs<R> runs = new Runs<>();
         Predicate<String> isMissing = situation -> runs.count(situation) == 0;
-        run(runs, first, seed -> seed < first + min || (seed < first + max && situations.stream().anyMatch(isMissing)));
+        run(
+                runs,
+                first,
+                seed -> seed < first + min
+                        || (seed < first + max && situations.stream().anyMatch(isMissing)));
         assertThat(runs.size()).isGreaterThanOrEqualTo(min);
         assertThat(situations).filteredOn(isMissing).isEmpty();
         return runs;

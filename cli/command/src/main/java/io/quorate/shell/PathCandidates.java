@@ -21,10 +21,9 @@ import java.util.concurrent.TimeoutException;
 import org.jline.reader.Candidate;
 
 /// Finds the znodes that can complete a partial path. The requests to the server are limited in time and size.
-record PathCandidates(ShellSession shell) {
-    /// How long each request may take.
-    private static final long TIMEOUT_MILLIS = 1000;
-
+///
+/// @param timeoutMillis how long each request may take
+record PathCandidates(ShellSession shell, long timeoutMillis) {
     /// The most candidates to show. It is below the number at which the terminal asks before listing them.
     private static final int MAX_SHOWN = 99;
 
@@ -91,7 +90,7 @@ record PathCandidates(ShellSession shell) {
         return candidates;
     }
 
-    private static List<String> children(Client client, String parent, String begin)
+    private List<String> children(Client client, String parent, String begin)
             throws InterruptedException, ExecutionException, TimeoutException {
         int count = get(client.exists(parent, false)).map(Stat::numChildren).orElse(0);
         if (count > MANY) {
@@ -107,7 +106,7 @@ record PathCandidates(ShellSession shell) {
     }
 
     /// As many names that begin with `begin` as fit into a reply, and `begin` itself if there are more.
-    private static List<String> part(Client client, String parent, String begin)
+    private List<String> part(Client client, String parent, String begin)
             throws InterruptedException, ExecutionException, TimeoutException {
         List<String> names = new ArrayList<>(get(client.getChildrenBehind(parent, begin.isEmpty() ? null : begin))
                 .names());
@@ -124,9 +123,9 @@ record PathCandidates(ShellSession shell) {
         return names;
     }
 
-    private static <T> T get(CompletableFuture<T> call)
+    private <T> T get(CompletableFuture<T> call)
             throws InterruptedException, ExecutionException, TimeoutException {
-        return call.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+        return call.get(timeoutMillis, TimeUnit.MILLISECONDS);
     }
 
     private static String common(String first, String last) {

@@ -12,6 +12,9 @@ import org.jline.reader.ParsedLine;
 
 /// Completes names of commands, their flags, and paths of znodes.
 record WordCompleter(ShellSession shell) implements Completer {
+    /// The user waits at the prompt meanwhile.
+    private static final long REQUEST_TIMEOUT_MILLIS = 1000;
+
     @Override
     public void complete(LineReader reader, ParsedLine line, List<Candidate> candidates) {
         String word = line.word().substring(0, line.wordCursor());
@@ -28,7 +31,7 @@ record WordCompleter(ShellSession shell) implements Completer {
                 || (command != null
                         && shell.currentZnode() != null
                         && isPath(command, line.words().subList(1, line.wordIndex())))) {
-            candidates.addAll(new PathCandidates(shell).of(word));
+            candidates.addAll(new PathCandidates(shell, REQUEST_TIMEOUT_MILLIS).of(word));
         }
     }
 

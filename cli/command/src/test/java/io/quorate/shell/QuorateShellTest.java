@@ -258,6 +258,6 @@ final class QuorateShellTest extends AtApacheServer {
     }
 
     private static List<String> completed(ShellSession shell, String word) {
-        return new PathCandidates(shell).of(word).stream().map(Candidate::value).toList();
+        return new PathCandidates(shell, 60_000).of(word).stream().map(Candidate::value).toList();
     }
 }

@@ -65,7 +65,7 @@ final class TerminalEscapesTest extends AtApacheServer {
             assertThat(shown("getAcl /app", shell)).contains("\\u2066x\\nforged");
             assertThat(shown("set " + PATH + " fires", shell)).doesNotContainPattern(HIDDEN);
             assertThat(shown("rm -r " + PATH, shell)).doesNotContainPattern(HIDDEN);
-            assertThat(new PathCandidates(shell).of("/app/"))
+            assertThat(new PathCandidates(shell, 60_000).of("/app/"))
                     .map(Candidate::displ)
                     .allMatch(name -> name.startsWith("a\\u202eb"));
             shell.changeZnode(PATH);

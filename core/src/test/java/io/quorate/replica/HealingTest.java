@@ -3,7 +3,13 @@ package io.quorate.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.PeerCapabilities;
+import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.ServerState;
+import io.quorate.protocol.peer.Vote;
+import io.quorate.zab.quorum.TestConfigs;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +53,32 @@ final class HealingTest {
             assertThat(ensemble.status(id).rejoining()).isEqualTo(Rejoining.NONE);
             assertThat(ensemble.server(id).disk.rejoin).isEqualTo(Rejoin.NONE);
         }
+    }
+
+    /// The first leader steps down and leads again, with a new birth, while the observer is still dialing it. With the
+    /// earlier birth, the observer would later count as the survivor of an older history, and all voters would
+    yield.
+    @Test
+    void anObserverTakesTheBirthOfTheLeadersLastAttempt() {
+        ensemble = new LockstepEnsemble(TestConfigs.withObservers(3, 1));
+        ensemble.guards = HEALING;
+        ensemble.start(4);
+        Vote forThree = new Vote(new ServerId(3), Zxid.ZERO, 1, 0);
+        PeerReport firstAttempt = new PeerReport(false, 0, 1, 0, 0, List.of());
+        for (long voter : List.of(2L, 3L)) {
+            ServerState state = voter == 3 ? ServerState.LEADING : ServerState.FOLLOWING;
+            var notification = new ElectionNotification(
+                    state, forThree, 2, "", PeerCapabilities.ofServer(1 << 20), false, firstAttempt);
+            ensemble.server(4).post(new Event.NotificationReceived(new ServerId(voter), notification));
+        }
+        assertThat(ensemble.status(4).state()).isEqualTo(ServerState.OBSERVING);
+
+        ensemble.start(1, 2, 3);
+        ensemble.passUntil(ensemble::allServe);
+        write(4, "/kept");
+
+        assertThat(ensemble.server(4).disk.roster.birthMillis())
+                .isEqualTo(ensemble.server(3).disk.roster.birthMillis());
     }
 
     @ParameterizedTest

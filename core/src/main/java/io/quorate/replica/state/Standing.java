@@ -179,6 +179,10 @@ public final class Standing {
             onJoining();
         }
         publish();
+        if (leading && history.currentEpoch() == 0) {
+            // An observer that is still dialing this server knows only the birth of its earlier attempt.
+            election.announceStateToObservers();
+        }
     }
 
     /// Learns from another server's report.

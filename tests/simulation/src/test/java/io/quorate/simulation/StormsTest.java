@@ -128,6 +128,13 @@ class StormsTest {
         storms(StormOptions.DEFAULT.withDisasters(), List.of(5)).pass(9854, 1);
     }
 
+    /// The checker of sessions must know of an upgrade in the step that proposes it.
+    @Test
+    @Tag("long")
+    void aStormPassesInWhichALocalSessionMovesWhileItsUpgradeWaits() throws InterruptedException {
+        storms(StormOptions.DEFAULT, List.of(4)).pass(502_498, 1);
+    }
+
     static String pending(Class<? extends Effect.StorageCommand> command) {
         return "stopped with pending " + command.getSimpleName();
     }

@@ -18,6 +18,7 @@ import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
 import io.quorate.tree.Tree;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +37,7 @@ final class SessionChecker implements SimulationListener, ConnectionTracker.Hand
     private final RoleTracker roles;
     private final Reference reference;
     private final boolean localSessions;
+    private final List<SessionId> resumedWithoutTxn = new ArrayList<>();
     // Hash order cannot affect a run: nothing depends on the order of these.
     private final Map<SessionId, Zxid> proposed = new HashMap<>();
     private final Set<SessionId> created = new HashSet<>();
@@ -81,12 +83,20 @@ final class SessionChecker implements SimulationListener, ConnectionTracker.Hand
             local.put(session, server.id());
             return;
         }
-        // A leader revalidates a session while its upgrade is in flight.
-        boolean upgrading = proposed.containsKey(session);
-        if (!upgrading && !server.id().equals(local.get(session))) {
-            throw Guarantee.I_LOCAL.violation(
-                    "server %s accepts session %s, which is not local to it", server.id(), session);
+        if (!server.id().equals(local.get(session))) {
+            resumedWithoutTxn.add(session);
         }
+    }
+
+    /// A leader revalidates a session while its upgrade is in flight, also in the step that proposes it.
+    private void checkResumedSessions(ServerView server) {
+        for (SessionId session : resumedWithoutTxn) {
+            if (!proposed.containsKey(session)) {
+                throw Guarantee.I_LOCAL.violation(
+                        "server %s accepts session %s, which is not local to it", server.id(), session);
+            }
+        }
+        resumedWithoutTxn.clear();
     }
 
     /// Whether the session is local to one server.
@@ -214,6 +224,7 @@ final class SessionChecker implements SimulationListener, ConnectionTracker.Hand
                 local.remove(session);
             }
         }
+        checkResumedSessions(server);
         if (!localSessions && roles.now(server.id()).state() != ServerState.LOOKING) {
             local.values().removeIf(server.id()::equals);
         }

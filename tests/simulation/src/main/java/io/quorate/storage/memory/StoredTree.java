@@ -111,7 +111,7 @@ final class StoredTree {
         for (Path above = directory.getParent(); above != null; above = above.getParent()) {
             directories.putIfAbsent(above, new StoredDirectory());
         }
-        StoredDirectory names = directories.computeIfAbsent(directory, unused -> new StoredDirectory());
+        StoredDirectory names = directories.computeIfAbsent(directory, _ -> new StoredDirectory());
         StoredFile stored = new StoredFile();
         stored.write(0, content, 0, content.length);
         stored.sync();

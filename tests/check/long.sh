@@ -62,7 +62,6 @@ run_part() {
   mkdir -p "$logs" || die "Cannot write $logs."
   echo "=== $1"
   (
-    SECONDS=0
     case $1 in
       models) step model tests/model/run ;;
       build) run_build ;;

@@ -55,9 +55,8 @@ final class HealingTest {
         }
     }
 
-    /// The first leader steps down and leads again, with a new birth, while the observer is still dialing it. With the
-    /// earlier birth, the observer would later count as the survivor of an older history, and all voters would
-    yield.
+    /// The observer has seen an earlier attempt of the first leader. If it kept that birth, it would
+    /// later count as the survivor of an older history, and all voters would yield.
     @Test
     void anObserverTakesTheBirthOfTheLeadersLastAttempt() {
         ensemble = new LockstepEnsemble(TestConfigs.withObservers(3, 1));

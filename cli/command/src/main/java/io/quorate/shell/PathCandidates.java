@@ -123,8 +123,7 @@ record PathCandidates(ShellSession shell, long timeoutMillis) {
         return names;
     }
 
-    private <T> T get(CompletableFuture<T> call)
-            throws InterruptedException, ExecutionException, TimeoutException {
+    private <T> T get(CompletableFuture<T> call) throws InterruptedException, ExecutionException, TimeoutException {
         return call.get(timeoutMillis, TimeUnit.MILLISECONDS);
     }
 

@@ -258,6 +258,7 @@ final class QuorateShellTest extends AtApacheServer {
     }
 
     private static List<String> completed(ShellSession shell, String word) {
-        return new PathCandidates(shell, 60_000).of(word).stream().map(Candidate::value).toList();
+        return new PathCandidates(shell, 60_000)
+                .of(word).stream().map(Candidate::value).toList();
     }
 }

@@ -16,7 +16,7 @@ part_names() { parts | cut -d ' ' -f 1; }
 fingerprint() {
   local paths files
   case $1 in
-    models) paths=(tests/model ':!*.md') ;;
+    models) paths=(tests/model) ;;
     simulation) paths=({core,sasl,server,client}/src/main tests/{simulation,oracle}/src) ;;
     *) paths=(.) ;;
   esac

@@ -3,6 +3,7 @@ package io.quorate.acceptance.harness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -82,9 +83,11 @@ public final class ApacheReader {
     }
 
     /// Whether the server's snapshots are consistent. ZooKeeper's are fuzzy, so their digest may belong to another
-    /// zxid than the one stored with it.
-    private static boolean consistent(Member member) {
-        return member.flavor() == Flavor.QUORATE && !member.hasChangedFlavor();
+    /// zxid than the one stored with it. That includes a snapshot that a ZooKeeper leader has sent.
+    private static boolean consistent(Member member) throws IOException {
+        return member.flavor() == Flavor.QUORATE
+                && !member.hasChangedFlavor()
+                && member.logLines().stream().noneMatch(line -> line.contains("the leader sent a fuzzy snapshot"));
     }
 
     private static boolean follows(long zxid, long before) {

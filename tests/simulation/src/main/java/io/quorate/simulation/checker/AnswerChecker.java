@@ -29,7 +29,8 @@ import java.util.concurrent.TimeUnit;
 ///
 /// Faults can delay a reply for any time, so the wait is counted in {@link HealthyRounds} of the
 /// leader. A round counts for a connection if its server serves, has applied all proposals, and has
-/// heard the client lately. Servers under ZooKeeper's leader or an observer master have no rounds.
+/// recently received a message from the client. Servers under ZooKeeper's leader or an observer master
+/// have no rounds.
 public final class AnswerChecker implements SimulationListener {
     /// A round can end while the session is being confirmed, while the request is on its way to the
     /// leader, and while the session is being confirmed again for the reply. This is twice as many.

@@ -26,8 +26,9 @@ public record CommandRun(int exitCode, String out, String err) {
     /// @param words JVM options, the main class and its arguments
     public static ProcessBuilder inAProcess(List<String> words) {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var builder = new ProcessBuilder(
-                java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"));
+        var builder = new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+        builder.command().addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
+        builder.command().addAll(List.of("-cp", System.getProperty("java.class.path")));
         builder.command().addAll(words);
         return builder;
     }

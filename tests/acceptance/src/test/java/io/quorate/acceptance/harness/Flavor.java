@@ -41,20 +41,25 @@ public enum Flavor {
     private static final String HEAP_MIB = "192";
     private static final String MAIN = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
 
-    /// Many test JVMs share a small machine, so these options favor a fast start, few threads and little memory.
-    static final List<String> JVM_FLAGS = List.of(
+    /// Options that save CPU time in a JVM that lives for seconds. They change neither its heap nor its collector.
+    public static final List<String> BRIEF_JVM_FLAGS = List.of(
             ProcessReaper.MARKER,
-            "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
-            "-XX:-UsePerfData",
-            "-Xss512k",
             // Fewer page faults.
             "-XX:+UseTransparentHugePages",
             // Compiling the hot methods of the AOT cache takes longer than these servers run. Java 21 does not know
             // the option.
             "-XX:+IgnoreUnrecognizedVMOptions",
             "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:-AOTReplayTraining");
+            "-XX:-AOTReplayTraining",
+            // These two save a quarter of a command's CPU time. The rehearsal verifies the classes.
+            "-XX:ArchiveRelocationMode=0",
+            "-XX:-BytecodeVerificationRemote");
+
+    /// Many test JVMs share a small machine, so they also have few threads and little memory.
+    public static final List<String> JVM_FLAGS = Stream.concat(
+                    BRIEF_JVM_FLAGS.stream(), Stream.of("-XX:+UseSerialGC", "-XX:-UsePerfData", "-Xss512k"))
+            .toList();
 
     private final String version;
 

@@ -2,7 +2,6 @@ package io.quorate.acceptance.harness;
 
 import io.quorate.acceptance.program.Program;
 import io.quorate.harness.Command;
-import io.quorate.harness.ProcessReaper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -34,11 +33,9 @@ public record JavaClient(String version) {
             classPath.add(CLASSES.toString());
             classPath.add(CLASSES.resolve("old-client").toString());
         }
-        var words = new ArrayList<>(List.of(
-                Archive.JAVA,
-                ProcessReaper.MARKER,
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
+        var words = new ArrayList<>(List.of(Archive.JAVA));
+        words.addAll(Flavor.JVM_FLAGS);
+        words.addAll(List.of(
                 "-Xmx128m",
                 "-cp",
                 String.join(":", classPath),

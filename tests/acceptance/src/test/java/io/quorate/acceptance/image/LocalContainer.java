@@ -1,8 +1,8 @@
 package io.quorate.acceptance.image;
 
 import io.quorate.acceptance.harness.Archive;
+import io.quorate.acceptance.harness.Flavor;
 import io.quorate.harness.Command;
-import io.quorate.harness.ProcessReaper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,9 +61,11 @@ final class LocalContainer implements Container {
                 new ArrayList<>(List.of("env", "-i", "--chdir", words("WORKDIR").getFirst(), "HOME=/"));
         all.addAll(words("ENV"));
         setUp.variables().forEach((name, value) -> all.add(name + "=" + value));
-        // So that the server ends with the tests, even if they are killed.
-        all.add("SERVER_JVMFLAGS=" + ProcessReaper.MARKER + " "
-                + setUp.variables().getOrDefault("SERVER_JVMFLAGS", ""));
+        // They also make the server end with the tests, even if those are killed.
+        for (String name : List.of("SERVER_JVMFLAGS", "CLIENT_JVMFLAGS")) {
+            all.add(name + "=" + String.join(" ", Flavor.BRIEF_JVM_FLAGS) + " "
+                    + setUp.variables().getOrDefault(name, ""));
+        }
         if (!user.isEmpty()) {
             all.addAll(List.of("setpriv", "--reuid=" + user, "--regid=0", "--clear-groups"));
         }

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Background;
+import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.harness.Command;
 import io.quorate.harness.Ports;
-import io.quorate.harness.ProcessReaper;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +21,8 @@ final class MainClassesTest extends OnTestbed {
     }
 
     private static Command java(String classPath, String... arguments) {
-        var words = new ArrayList<>(
-                List.of(Archive.JAVA, ProcessReaper.MARKER, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        var words = new ArrayList<>(List.of(Archive.JAVA));
+        words.addAll(Flavor.JVM_FLAGS);
         words.addAll(List.of("-Dzookeeper.admin.enableServer=false", "-cp", classPath));
         words.addAll(List.of(arguments));
         return Command.of(words);
@@ -37,6 +37,7 @@ final class MainClassesTest extends OnTestbed {
         List<Integer> distances = List.of(0, 1, 2, 3, 10, 11, 12, 13, 20, 21, 22, 23);
         Command.Outcome outcome = Programs.inPython("kazoo_harness.py")
                 .with("PATH", Path.of(Archive.JAVA).getParent() + ":" + System.getenv("PATH"))
+                .with("JDK_JAVA_OPTIONS", String.join(" ", Flavor.JVM_FLAGS))
                 .with("ZOOKEEPER_VERSION", "3.9.6")
                 .with("ZOOKEEPER_CLASSPATH", ours())
                 .with("ZOOKEEPER_PORT_OFFSET", Integer.toString(Ports.reserve(distances)))

@@ -64,37 +64,23 @@ record Release(Path folder) {
     }
 
     /// A class of the program that was compiled for that release, with today's jars.
-    Command program(String main, String... arguments) throws IOException {
+    Command program(String main, String... arguments) {
         return java(":" + file(PROGRAM), "program." + main, arguments);
     }
 
     /// A main class of this build.
-    static Command today(String main, String... arguments) throws IOException {
+    static Command today(String main, String... arguments) {
         return java("", main, arguments);
     }
 
-    /// The rehearsal's cache halves the time of a start. It needs the jars first and in the order of the scripts.
-    private static Command java(String moreJars, String main, String... arguments) throws IOException {
-        Path lib = Archive.unpackedOnce().resolve("lib");
-        List<String> jars;
-        try (Stream<Path> files = Files.list(lib)) {
-            jars = files.filter(file -> !Files.exists(lib.resolve("quorate-" + file.getFileName())))
-                    .sorted(Comparator.comparing((Path file) ->
-                                    !file.getFileName().toString().startsWith("quorate-"))
-                            .thenComparing(Path::toString))
-                    .map(Path::toString)
-                    .filter(file -> file.endsWith(".jar"))
-                    .toList();
-        }
-        var words = new ArrayList<>(List.of(
-                "bash",
-                "-c",
-                "exec \"$0\" $SERVER_JVMFLAGS -Xmx192m --enable-native-access=ALL-UNNAMED -Xlog:aot=off \"$@\"",
-                Archive.JAVA,
-                "-XX:AOTCache=" + lib.resolve("quorate.aot"),
-                "-cp",
-                String.join(":", jars) + moreJars,
-                main));
+    /// The rehearsal's cache halves the time of a start. It holds only for the class path of the scripts.
+    private static Command java(String moreJars, String main, String... arguments) {
+        var words = new ArrayList<>(List.of("bash", "-c", """
+                . "$1/bin/java.sh"
+                exec "$0" $SERVER_JVMFLAGS -Xmx192m --enable-native-access=ALL-UNNAMED -Xlog:aot=off \\
+                  "-XX:AOTCache=$1/lib/quorate.aot" -cp "$(class_path "$1/lib")$2" "${@:3}"
+                """, Archive.JAVA));
+        words.addAll(List.of(Archive.unpackedOnce().toString(), moreJars, main));
         words.addAll(List.of(arguments));
         return Flavor.withTestJvmFlags(Command.of(words));
     }

@@ -24,10 +24,9 @@ record SaslShell(Flavor shell, Path jaas, String section, String option) {
         if (shell == Flavor.QUORATE) {
             all.add(Archive.unpackedOnce().resolve("bin/zkCli.sh").toString());
         } else {
+            all.add(Archive.JAVA);
+            all.addAll(Flavor.JVM_FLAGS);
             all.addAll(List.of(
-                    Archive.JAVA,
-                    "-XX:TieredStopAtLevel=1",
-                    "-XX:+UseSerialGC",
                     "-Dlogback.configurationFile=logback-apache.xml",
                     "-cp",
                     System.getProperty("java.class.path"),

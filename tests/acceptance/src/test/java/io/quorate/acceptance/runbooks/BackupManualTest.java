@@ -1,4 +1,4 @@
-package io.quorate.acceptance.backup;
+package io.quorate.acceptance.runbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -58,9 +58,11 @@
     <!-- Tags of tests that only a longer profile runs. -->
     <tests.excluded>long</tests.excluded>
     <!-- The JVMs of tests live for a minute, so the optimizing compiler costs more than it saves. They load each class
-         to run it only a few times; servers that run as processes verify the same bytecode. -->
-    <tests.brief>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=160m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.brief>
+         to run it only a few times, so they do not verify it. -->
+    <tests.brief>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=160m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:ArchiveRelocationMode=0</tests.brief>
     <tests.jvm>${tests.brief}</tests.jvm>
+    <!-- Each JVM has to warm up. A second one pays only where other modules wait for the tests. -->
+    <tests.forks>1</tests.forks>
 
     <jspecify.version>1.0.1</jspecify.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -399,10 +401,10 @@
           <version>${surefire-plugin.version}</version>
           <configuration>
             <excludedGroups>${tests.excluded}</excludedGroups>
-            <!-- Test classes share two processes; those with whole servers wait more than they work. -->
-            <forkCount>2</forkCount>
-            <!-- Byte-code tools in the oracles' libraries and in Netty ask for these. -->
-            <argLine>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xshare:auto -Xmx2g -Dtests.process=${surefire.forkNumber} ${tests.jvm}</argLine>
+            <forkCount>${tests.forks}</forkCount>
+            <!-- Byte-code tools in the oracles' libraries and in Netty ask for the first three. The architecture rules
+                 go by names, so ArchUnit need not read the JDK and the libraries. -->
+            <argLine>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xshare:auto -Xmx2g -Darchunit.resolveMissingDependenciesFromClassPath=false -Dtests.process=${surefire.forkNumber} ${tests.jvm}</argLine>
           </configuration>
         </plugin>
       </plugins>

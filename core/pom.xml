@@ -17,6 +17,7 @@
   <properties>
     <java.release>21</java.release>
     <module.name>io.quorate.core</module.name>
+    <tests.forks>2</tests.forks>
     <api.none>false</api.none>
     <api.sources>
       **/auth/AuthSettings.java, **/auth/Authentication.java, **/auth/Scheme.java, **/auth/Schemes.java,

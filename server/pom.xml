@@ -17,6 +17,7 @@
   <properties>
     <java.release>21</java.release>
     <module.name>io.quorate.server</module.name>
+    <tests.forks>2</tests.forks>
     <api.none>false</api.none>
     <api.sources>
       **/runtime/ExitCode.java, **/runtime/Server.java, **/runtime/StartFailedException.java,

@@ -18,6 +18,7 @@
   <properties>
     <java.release>21</java.release>
     <module.name>io.quorate.command</module.name>
+    <tests.forks>2</tests.forks>
   </properties>
 
   <dependencies>

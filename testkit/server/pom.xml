@@ -149,14 +149,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- A second JVM would cost more than it saves. -->
-          <forkCount>1</forkCount>
-        </configuration>
-      </plugin>
     </plugins>
   </build>
 </project>

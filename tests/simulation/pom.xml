@@ -15,6 +15,10 @@
   <name>Quorate :: simulation</name>
   <description>Whole ensembles in one thread, from a seed, with faulty disks and networks.</description>
 
+  <properties>
+    <tests.forks>2</tests.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

@@ -30,7 +30,7 @@
     <!-- Only for the build order: these tests use the processor that is free while the acceptance tests compile. -->
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>quorate-dist</artifactId>
+      <artifactId>quorate-simulation</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>

@@ -56,12 +56,16 @@ public final class Archive {
         };
     }
 
-    /// Links the shared copy's class caches into another copy, whose JVMs then start faster. The jars must
-    /// have kept their modification times.
+    /// Links the shared copy's class caches into another copy, whose JVMs then start faster. Also links the jars: a
+    /// server uses a cache only with the files for which it was made.
     public static void shareClassCaches(Path home) throws IOException {
-        try (var caches = Files.newDirectoryStream(unpackedOnce().resolve("lib"), "*.aot")) {
-            for (Path cache : caches) {
-                Files.createLink(home.resolve("lib").resolve(cache.getFileName()), cache);
+        try (var files = Files.newDirectoryStream(unpackedOnce().resolve("lib"), "*.{aot,jar}")) {
+            for (Path file : files) {
+                if (!Files.isSymbolicLink(file)) {
+                    Path link = home.resolve("lib").resolve(file.getFileName());
+                    Files.deleteIfExists(link);
+                    Files.createLink(link, file);
+                }
             }
         }
     }

@@ -60,7 +60,11 @@
     <!-- The JVMs of tests live for a minute, so the optimizing compiler costs more than it saves. They load each class
          to run it only a few times, so they do not verify it. -->
     <tests.brief>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=160m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:ArchiveRelocationMode=0</tests.brief>
-    <tests.jvm>${tests.brief}</tests.jvm>
+    <tests.jit/>
+    <tests.jvm>${tests.brief} ${tests.jit}</tests.jvm>
+    <!-- For a JVM that computes for some minutes: the optimizing compiler, with little inlining and no work on loops.
+         That halves its own CPU time, and pays after a minute. -->
+    <jit.frugal>-XX:TieredStopAtLevel=4 -XX:FreqInlineSize=50 -XX:InlineSmallCode=400 -XX:MaxInlineLevel=5 -XX:-DoEscapeAnalysis -XX:-UseBimorphicInlining -XX:LoopUnrollLimit=0 -XX:-UseSuperWord -XX:-PartialPeelLoop -XX:-LoopUnswitching -XX:-RangeCheckElimination -XX:LoopOptsCount=5</jit.frugal>
     <!-- Each JVM has to warm up. A second one pays only where other modules wait for the tests. -->
     <tests.forks>1</tests.forks>
 

@@ -16,7 +16,7 @@
   <description>Whole ensembles in one thread, from a seed, with faulty disks and networks.</description>
 
   <properties>
-    <tests.forks>2</tests.forks>
+    <tests.jit>${jit.frugal}</tests.jit>
   </properties>
 
   <dependencies>

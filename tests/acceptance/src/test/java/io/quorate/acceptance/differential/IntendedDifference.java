@@ -3,6 +3,8 @@ package io.quorate.acceptance.differential;
 import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +16,9 @@ enum IntendedDifference {
     ROOT_COUNTED_AS_CHILD(Consequence.NONE),
     /// A null ACL or id is an invalid ACL. ZooKeeper rejects it, too, but as undecodable, with the whole multi.
     NULL_IN_ACL(Consequence.STATES_DIFFER),
+    /// An undecodable multi takes a new zxid. If it also has a null ACL, ZooKeeper repeats the last zxid, and that can
+    /// stop an ensemble.
+    ZXID_OF_AN_UNDECODABLE_MULTI(Consequence.STATES_DIFFER),
     /// Operations that only servers send, and no client library has, are unknown on a client connection. ZooKeeper
     /// lets clients delete containers, or closes the connection.
     OPERATION_OF_SERVERS(Consequence.STATES_DIFFER),
@@ -37,6 +42,7 @@ enum IntendedDifference {
     }
 
     private static final String QUOTA_EXCEEDED = "/-125 ";
+    private static final Pattern UNDECODABLE = Pattern.compile("reply zxid=\\+(\\d+) err=-5");
 
     private final Consequence consequence;
 
@@ -65,10 +71,19 @@ enum IntendedDifference {
             return null;
         }
         Request request = asked.decoded();
+        if (request instanceof Request.Malformed && asked.op() == OpCode.MULTI && isOneZxidAhead(quorate, apache)) {
+            return ZXID_OF_AN_UNDECODABLE_MULTI;
+        }
         return Stream.of(values())
                 .filter(difference -> difference.explains(request, apache.error(), quorate.error()))
                 .findFirst()
                 .orElse(null);
+    }
+
+    private static boolean isOneZxidAhead(TranscriptLine ahead, TranscriptLine behind) {
+        Matcher reply = UNDECODABLE.matcher(behind.text());
+        return reply.matches()
+                && ahead.text().equals("reply zxid=+" + (Long.parseLong(reply.group(1)) + 1) + " err=-5");
     }
 
     private static boolean isRefusedByQuota(TranscriptLine transcript) {
@@ -86,7 +101,8 @@ enum IntendedDifference {
                         && (code == OpCode.DELETE_CONTAINER.code() || code == OpCode.CREATE_SESSION.code());
             case SASL_WITHOUT_LOGIN -> request.op() == OpCode.SASL && quorateError == -115;
             // `between` detects these.
-            case CHARACTERS_BEYOND_16_BITS, NO_LIST_OF_WATCHES, QUOTA_WITHIN_A_MULTI -> false;
+            case CHARACTERS_BEYOND_16_BITS, NO_LIST_OF_WATCHES, QUOTA_WITHIN_A_MULTI, ZXID_OF_AN_UNDECODABLE_MULTI ->
+                false;
             case ERROR_WITH_A_BODY -> request.op() == OpCode.MULTI_READ && apacheError == -5 && quorateError == -5;
         };
     }

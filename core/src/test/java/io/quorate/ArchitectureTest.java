@@ -76,6 +76,7 @@ final class ArchitectureTest {
                         "java.util.Timer",
                         "java.util.Date"))
                 .check(CORE);
+        noClasses().should().callMethod(Math.class, "random").check(CORE);
         noClasses().should().callMethod(System.class, "nanoTime").check(CORE);
         noClasses().should().callMethod(System.class, "currentTimeMillis").check(CORE);
         noClasses()

@@ -60,6 +60,7 @@
     <!-- The JVMs of tests live for a minute, so the optimizing compiler costs more than it saves. They load each class
          to run it only a few times, so they do not verify it. -->
     <tests.brief>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=160m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:ArchiveRelocationMode=0</tests.brief>
+    <!-- A module whose tests compute for minutes sets this to jit.frugal. -->
     <tests.jit/>
     <tests.jvm>${tests.brief} ${tests.jit}</tests.jvm>
     <!-- For a JVM that computes for some minutes: the optimizing compiler, with little inlining and no work on loops.

@@ -52,7 +52,7 @@ public enum Flavor {
             "-XX:+IgnoreUnrecognizedVMOptions",
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:-AOTReplayTraining",
-            // These two save a quarter of a command's CPU time. The rehearsal verifies the classes.
+            // These two save a quarter of a command's CPU time.
             "-XX:ArchiveRelocationMode=0",
             "-XX:-BytecodeVerificationRemote");
 

@@ -61,7 +61,7 @@ final class LocalContainer implements Container {
                 new ArrayList<>(List.of("env", "-i", "--chdir", words("WORKDIR").getFirst(), "HOME=/"));
         all.addAll(words("ENV"));
         setUp.variables().forEach((name, value) -> all.add(name + "=" + value));
-        // They also make the server end with the tests, even if those are killed.
+        // The flags include the marker by which a server ends with the tests, even if those are killed.
         for (String name : List.of("SERVER_JVMFLAGS", "CLIENT_JVMFLAGS")) {
             all.add(name + "=" + String.join(" ", Flavor.BRIEF_JVM_FLAGS) + " "
                     + setUp.variables().getOrDefault(name, ""));

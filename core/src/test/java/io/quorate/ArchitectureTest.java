@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /// Enforces the dependencies between the packages of the core, and that the core has no I/O, clock or threads.
@@ -54,6 +55,18 @@ final class ArchitectureTest {
             "java.util.zip.Checksum",
             "javax.security.auth.x500.X500Principal");
 
+    /// Methods and fields of classes that are otherwise pure.
+    private static final List<String> IMPURE_MEMBERS = List.of(
+            "Collections.shuffle",
+            "Math.random",
+            "StrictMath.random",
+            "System.currentTimeMillis",
+            "System.err",
+            "System.identityHashCode",
+            "System.nanoTime",
+            "System.out",
+            "UUID.randomUUID");
+
     @Test
     void theCoreHasNoThreadsNoClockNoFilesNoSocketsNoLoggerAndNoDependencies() {
         DescribedPredicate<JavaClass> allowed = describe("belong to the core or are pure", type -> {
@@ -76,15 +89,15 @@ final class ArchitectureTest {
                         "java.util.Timer",
                         "java.util.Date"))
                 .check(CORE);
-        noClasses().should().callMethod(Math.class, "random").check(CORE);
-        noClasses().should().callMethod(System.class, "nanoTime").check(CORE);
-        noClasses().should().callMethod(System.class, "currentTimeMillis").check(CORE);
+        // With a seed, it is pure.
+        noClasses().should().callConstructor(SplittableRandom.class).check(CORE);
         noClasses()
                 .should()
-                .callMethod(System.class, "identityHashCode", Object.class)
+                .accessTargetWhere(describe(
+                        "is one of " + IMPURE_MEMBERS,
+                        access -> IMPURE_MEMBERS.contains(
+                                access.getTargetOwner().getSimpleName() + "." + access.getName())))
                 .check(CORE);
-        noClasses().should().accessField(System.class, "out").check(CORE);
-        noClasses().should().accessField(System.class, "err").check(CORE);
     }
 
     @Test

@@ -64,6 +64,45 @@ class RepeatedHoldsTest {
                 .containsExactly(1, 1);
     }
 
+    /// As with a write that is too large for a ZooKeeper leader.
+    @Test
+    void writeThatBreaksTheLinkIsGivenUp() {
+        TestClient bystander = ensemble.open(1);
+        ensemble.onEffect = (_, effect) -> {
+            if (effect instanceof Effect.SendToPeer(var _, PeerMessage.Forward forward)
+                    && forward.session().equals(client.session)
+                    && forward.cxid() > 0) {
+                ensemble.network.breakLinksOf(1);
+            }
+        };
+
+        client.create("/fatal");
+        ensemble.passUntil(client::hasLostConnection);
+        ensemble.passUntilServing(1);
+        bystander.create("/a");
+        ensemble.pass(100);
+
+        assertThat(bystander.read()).containsExactly("CREATE /a: OK");
+        assertThat(client.closedBecause).contains("whenever a write was sent again");
+        assertThat(ensemble.reportsOf(1, Effect.HoldEnded.class))
+                .extracting(Effect.HoldEnded::resentWrites)
+                .containsExactly(1, 1, 0);
+    }
+
+    @Test
+    void eachWriteMayBeSentAgain() {
+        for (int i = 0; i < 4; i++) {
+            ensemble.network.breakLinksOf(1);
+            client.create("/a" + i);
+            ensemble.pass(500);
+
+            assertThat(client.read()).containsExactly("CREATE /a" + i + ": OK");
+        }
+        assertThat(ensemble.reportsOf(1, Effect.HoldEnded.class))
+                .extracting(Effect.HoldEnded::resentWrites)
+                .containsExactly(1, 1, 1, 1);
+    }
+
     /// The link breaks before the client's activity is reported.
     @Test
     void rejoiningRenewsTheSession() {

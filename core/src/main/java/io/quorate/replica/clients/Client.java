@@ -79,6 +79,11 @@ final class Client {
     private boolean wasLastPingPunctual;
     private long sendUntilNanos = Long.MAX_VALUE;
 
+    /// The oldest write at the last resend, and how often that one has been resent.
+    private int resentXid;
+
+    private int resends;
+
     private boolean mayHaveMovedUnlogged;
     private boolean knowsFeatures;
     private boolean closing;
@@ -246,6 +251,17 @@ final class Client {
 
     boolean hasWritesInFlight() {
         return queue.stream().anyMatch(PendingRequest::awaitsTxn);
+    }
+
+    /// The writes in flight, from this one on, have been sent again.
+    void onResent(int oldestXid) {
+        resends = oldestXid == resentXid ? resends + 1 : 1;
+        resentXid = oldestXid;
+    }
+
+    /// Whether a write is in flight that has been sent again so often.
+    boolean hasResentInVain(int times) {
+        return resends >= times && queue.stream().anyMatch(each -> each.awaitsTxn() && each.xid() == resentXid);
     }
 
     boolean knowsFeatures() {

@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
 /// | under the next leader, if it has seen more, or cannot be told what it has missed | {@link #catchUp} |
 /// | under the same leader, if its earlier writes may still arrive there | {@link #canRejoin} |
 /// | if its session has ended, may have moved, or needs missing extensions | {@link #closeClientsThatCannotContinue} |
+/// | if a write is still unanswered after it has been resent twice | {@link #closeClientsThatCannotContinue} |
 /// | at most 500 ms into the hold, if it is still connecting | {@link #takesHandshakes} |
 /// | when read-only mode starts, or this server leads with `leaderServes=no` | {@link #abandon} |
 /// | like any client, if its session stays unconfirmed for too long | {@link Confirmations} |
@@ -51,6 +52,9 @@ import org.jspecify.annotations.Nullable;
 final class Hold {
     /// Connect requests wait only for a quick election, because their clients could try another server.
     private static final long HANDSHAKE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /// A write can be the reason why the leader is lost: ZooKeeper closes the link if it cannot read one.
+    private static final int MAX_RESENDS = 2;
 
     private record Deadline(long nanos, ConnectionId connection) {}
 
@@ -314,6 +318,7 @@ final class Hold {
         if (hadExtensions && !leader.supportsExtensions()) {
             closeIf(Hold::usesExtensions, "the new leader does not support the extension operations");
         }
+        closeIf(client -> client.hasResentInVain(MAX_RESENDS), "the leader was lost whenever a write was sent again");
     }
 
     private static boolean usesExtensions(Client client) {

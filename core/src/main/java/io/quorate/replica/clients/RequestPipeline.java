@@ -133,7 +133,9 @@ public final class RequestPipeline {
         for (Client.PendingRequest pending : client.queue()) {
             if (pending.awaitsTxn()) {
                 leader.write(client.session(), pending.xid(), pending.request(), pending.identities());
-                writes++;
+                if (writes++ == 0) {
+                    client.onResent(pending.xid());
+                }
             } else if (pending.awaitsSync()) {
                 sync(client, pending.xid(), pending.request(), leader);
             }

@@ -12,14 +12,18 @@ import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.RawSession;
+import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.TreeImage;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
 import io.quorate.harness.TcpProxy;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.proto.SetDataRequest;
 import org.junit.jupiter.api.Tag;
@@ -71,8 +75,13 @@ final class MixedFailoverTest extends OnTestbed {
         finish(ensemble);
     }
 
+    /// ZooKeeper 3.4 lacks the load's `create2`.
+    static Stream<Flavor> leaders() {
+        return SessionMovesTest.zooKeepers().stream().filter(flavor -> flavor != Flavor.APACHE_3_4);
+    }
+
     @ParameterizedTest
-    @MethodSource("io.quorate.acceptance.failover.SessionMovesTest#zooKeepers")
+    @MethodSource("leaders")
     void clientsSurviveBrokenLinksToAZooKeeperLeaderThatStays(Flavor zooKeeper) throws Exception {
         Ensemble ensemble =
                 ensemble(List.of(zooKeeper, zooKeeper, QUORATE), Map.of()).startLedBy(2);
@@ -90,6 +99,25 @@ final class MixedFailoverTest extends OnTestbed {
 
         assertThat(leader.mode()).contains(Mode.LEADER);
         finish(ensemble);
+    }
+
+    /// The leader closes the link whenever it gets this write.
+    @Test
+    @Tag("long")
+    void aWriteThatIsTooLargeForAZooKeeperLeaderEndsOnlyItsOwnConnection() throws Exception {
+        Ensemble ensemble = ensemble(List.of(APACHE, APACHE, QUORATE), Map.of());
+        ensemble.member(2).asProcess().setProperty("jute.maxbuffer", "100000");
+        Member follower = ensemble.startLedBy(2).member(3);
+        StockClient writer = loads.connect(follower);
+        StockClient bystander = loads.connect(follower);
+
+        var result = new CompletableFuture<Code>();
+        writer.zk().setData("/", new byte[500_000], -1, (code, _, _, _) -> result.complete(Code.get(code)), null);
+
+        Eventually.holds("the write has ended", result::isDone);
+        assertThat(result).isCompletedWithValue(Code.CONNECTIONLOSS);
+        bystander.create("/after");
+        WriterLoad.assertUndisturbed(bystander);
     }
 
     @Test

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 final class LeaderChangesTest extends OnTestbed {
     @Test
     void clientsNoticeNoKindOfChange() throws Exception {
-        survive(List.of(STOP, KILL, HANDOVER, FREEZE, PARTITION));
+        survive(List.of(STOP, KILL, HANDOVER, FREEZE, PARTITION), Map.of());
     }
 
     /// The handovers that prepare these changes come on top.
@@ -30,11 +30,12 @@ final class LeaderChangesTest extends OnTestbed {
     @Tag("long")
     void clientsNoticeNoneOfAHundredChanges() throws Exception {
         List<Fault> ten = List.of(STOP, KILL, HANDOVER, FREEZE, HANDOVER, KILL, STOP, HANDOVER, PARTITION, HANDOVER);
-        survive(Collections.nCopies(10, ten).stream().flatMap(List::stream).toList());
+        // Each pause makes the servers wait half as long again for the next, up to syncLimit.
+        survive(Collections.nCopies(10, ten).stream().flatMap(List::stream).toList(), Map.of("syncLimit", "5"));
     }
 
-    private void survive(List<Fault> changes) throws Exception {
-        Ensemble ensemble = testbed.proxiedEnsemble(3, Load.settings(Map.of()));
+    private void survive(List<Fault> changes, Map<String, String> settings) throws Exception {
+        Ensemble ensemble = testbed.proxiedEnsemble(3, Load.settings(settings));
         Member first = ensemble.member(1);
         Member second = ensemble.member(2);
         Member victim = ensemble.member(3).asProcess();

@@ -65,9 +65,9 @@ public class FlushFaults implements AutoCloseable {
         Files.createFile(marker);
     }
 
-    /// Each flush takes 0.3 s longer.
-    public final void slowDown() throws IOException {
-        Files.createFile(slowMarker);
+    /// Each flush takes `millis` longer.
+    public final void slowDown(int millis) throws IOException {
+        Files.write(slowMarker, new byte[millis]);
     }
 
     public final void resume() throws IOException {

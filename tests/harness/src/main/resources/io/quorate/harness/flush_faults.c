@@ -1,22 +1,26 @@
-/* Every fsync of a server blocks while the file named by HANGING_DISK exists, and takes 0.3 s longer while
-   the file named by SLOW_DISK exists. This is a library to preload or, with -DLAUNCHER, a program that runs
-   its arguments. The launcher also works for servers that do not use the C library, such as Go's. */
+/* Every fsync of a server blocks while the file named by HANGING_DISK exists, and takes a millisecond
+   longer for each byte in the file named by SLOW_DISK. This is a library to preload or, with -DLAUNCHER, a program
+   that runs its arguments. The launcher also works for servers that do not use the C library, such as Go's. */
 #define _GNU_SOURCE
 #include <stdlib.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
-static int is_on(const char *variable) {
+/* -1 if the file does not exist. */
+static long size_of(const char *variable) {
     const char *marker = getenv(variable);
-    return marker != NULL && access(marker, F_OK) == 0;
+    struct stat file;
+    return marker != NULL && stat(marker, &file) == 0 ? file.st_size : -1;
 }
 
 static void wait_for_disk(void) {
-    while (is_on("HANGING_DISK")) {
+    while (size_of("HANGING_DISK") >= 0) {
         usleep(20000);
     }
-    if (is_on("SLOW_DISK")) {
-        usleep(300000);
+    long millis = size_of("SLOW_DISK");
+    if (millis > 0) {
+        usleep(millis * 1000);
     }
 }
 

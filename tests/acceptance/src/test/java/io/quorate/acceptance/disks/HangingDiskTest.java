@@ -92,7 +92,7 @@ final class HangingDiskTest extends OnTestbed {
         writer.create("/large");
         StockClient reader = testbed.connect(leader);
 
-        disk.slowDown();
+        disk.slowDown(300);
         for (int i = 0; i < 150; i++) {
             writer.zk().setData("/large", new byte[1_000_000], i);
         }

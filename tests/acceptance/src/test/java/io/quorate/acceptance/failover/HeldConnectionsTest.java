@@ -122,17 +122,19 @@ final class HeldConnectionsTest extends OnTestbed {
 
     @Test
     void aLeaderWhoseDiskHangsHandsOverBeforeItsQueueIsFull() throws Exception {
-        handOverAfter(HangingDisk::hang, "its disk does not complete writes");
+        handOverAfter(Map.of(), HangingDisk::hang, "its disk does not complete writes");
     }
 
+    /// The delay is so long that the followers are far quicker on a busy machine, too.
     @Test
     @Tag("long")
     void aLeaderWhoseDiskStaysSlowHandsOverWhenItsQueueIsFull() throws Exception {
-        handOverAfter(HangingDisk::slowDown, "its disk is far slower");
+        handOverAfter(Map.of("leaderTimeoutMillis", "20000"), disk -> disk.slowDown(2000), "its disk is far slower");
     }
 
-    private void handOverAfter(ThrowingConsumer<HangingDisk> fault, String reason) throws Exception {
-        Ensemble ensemble = testbed.ensemble(3, Load.settings(Map.of()));
+    private void handOverAfter(Map<String, String> settings, ThrowingConsumer<HangingDisk> fault, String reason)
+            throws Exception {
+        Ensemble ensemble = testbed.ensemble(3, Load.settings(settings));
         Member leader = ensemble.member(3);
         HangingDisk disk = testbed.closing(new HangingDisk(leader));
         ensemble.start();

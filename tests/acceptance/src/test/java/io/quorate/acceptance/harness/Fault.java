@@ -167,7 +167,7 @@ public enum Fault {
                 };
             }
             case SLOW_DISK -> {
-                target.disk().slowDown();
+                target.disk().slowDown(300);
                 yield target.disk()::resume;
             }
         };

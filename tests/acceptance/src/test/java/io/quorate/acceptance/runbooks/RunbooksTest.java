@@ -178,13 +178,13 @@ final class RunbooksTest extends OnTestbed {
                             }
                         })
                         .isInstanceOf(BadArgumentsException.class);
-                assertThat(ensemble.leader().page("/health")).contains("heap_full");
+                assertThat(machines.leader().page("/health")).contains("heap_full");
             });
         }
     }
 
     private void confirmRoom(Runbook runbook) throws Exception {
-        Member leader = ensemble.leader();
+        Member leader = machines.leader();
         Eventually.passes(
                 "the condition ends", () -> assertThat(leader.page("/health")).doesNotContain("heap_full"));
         assertThat(runbook.confirmOn(leader)).contains("conditions").doesNotContain("heap_full");

@@ -55,7 +55,9 @@ final class RunningExample implements AutoCloseable {
         var output = new ByteArrayOutputStream();
         return new RunningExample(output, process.getOutputStream(), process, () -> {
             process.getInputStream().transferTo(output);
-            assertThat(process.waitFor()).as(Files.readString(errors)).isZero();
+            assertThat(process.waitFor())
+                    .as("%s%s", output.toString(UTF_8), Files.readString(errors))
+                    .isZero();
             return null;
         });
     }

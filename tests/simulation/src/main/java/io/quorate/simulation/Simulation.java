@@ -162,6 +162,7 @@ public final class Simulation {
             case ABANDON -> clients.abandon(first, action.argument(1));
             case RACE_WRITE -> clients.raceWrite(first);
             case RACE_READ -> clients.raceRead(first);
+            case END_SESSION -> clients.endSession(first);
             case SYNC -> clients.sync(first);
             case OPERATE -> clients.operate(first, action.argument(1));
         }

@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
 /// caller triggers their operations.
 public final class Clients {
     private static final String RACE_PATH = "/race";
+    private static final int EPHEMERAL = 1;
 
     private final List<SimulatedClient> clients = new ArrayList<>();
 
@@ -77,6 +78,14 @@ public final class Clients {
     /// Makes one client read the znode of {@link #raceWrite}, if it is connected.
     public void raceRead(int client) {
         clients.get(client - 1).sendAll(new Request.Watchable(OpCode.EXISTS, RACE_PATH, false));
+    }
+
+    /// Makes one client upgrade its session, if that is local, and close it.
+    public void endSession(int client) {
+        clients.get(client - 1)
+                .sendAll(
+                        new Request.Create(OpCode.CREATE, "/ending", null, List.copyOf(Acl.OPEN), EPHEMERAL, 0),
+                        new Request.Bare(OpCode.CLOSE_SESSION));
     }
 
     /// Makes one client leave its server unnoticed, with writes delayed on the way, and resume its session.

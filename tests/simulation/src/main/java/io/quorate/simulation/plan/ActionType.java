@@ -86,6 +86,8 @@ public enum ActionType {
     RACE_WRITE("client"),
     /// The client reads the znode of `race-write`.
     RACE_READ("client"),
+    /// The client creates an ephemeral znode, which upgrades a local session, and closes its session, without waiting.
+    END_SESSION("client"),
     /// The client sends a sync and a read.
     SYNC("client");
 

@@ -149,6 +149,7 @@ public final class StormGenerator {
         }
         ClientLoad.addAroundFaults(builder, streams.stream("load"));
         Races.addTo(builder, streams.stream("races"));
+        LateWrites.addTo(builder, streams.stream("late writes"));
         RandomGenerator limits = streams.stream("limits");
         if (limits.nextInt(6) == 0) {
             builder.add(limits.nextLong(builder.millis() / 2), ActionType.LIMIT, pick(limits, 1, 3, 20));

@@ -90,9 +90,12 @@ final class Machines implements AutoCloseable {
 
     /// Blocks until a server leads. `Ensemble.leader` does not know those that `zkServer.sh` has started.
     Member leader() {
-        return Eventually.yields("a server leads", () -> ensemble.members().stream()
-                .filter(member -> Srvr.ask(member.clientPort()).stream().anyMatch(reply -> reply.mode().leads()))
-                .findFirst());
+        return Eventually.yields(
+                "a server leads",
+                () -> ensemble.members().stream()
+                        .filter(member -> Srvr.ask(member.clientPort()).stream()
+                                .anyMatch(reply -> reply.mode().leads()))
+                        .findFirst());
     }
 
     /// Asserts that each server shows this tree.

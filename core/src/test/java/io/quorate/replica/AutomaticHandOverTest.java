@@ -5,6 +5,7 @@ import static io.quorate.replica.LockstepEnsemble.SYNC_LIMIT_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -82,6 +83,29 @@ class AutomaticHandOverTest {
         writeFor(1000, client, 10, 100);
 
         assertThat(ensemble.leaderId()).isNotEqualTo(3);
+        assertThat(ensemble.explanations(3)).contains("its disk is far slower than those of its followers");
+    }
+
+    /// With a full queue, a server reads from its peers only after each flush.
+    @Test
+    void leaderHandsOverAlthoughItsFullQueueDelaysTheAcks() {
+        ensemble.maxBacklogBytes = 0;
+        TestClient client = ensemble.beginWithClientAt(3);
+        TestEnsemble.Server leader = ensemble.server(3);
+        ensemble.stuckDisks.add(3L);
+        client.createMany(2);
+        ensemble.pass(100);
+
+        for (int flush = 0; flush < 60 && ensemble.leads(3); flush++) {
+            ensemble.network.block(1, 3);
+            ensemble.network.block(2, 3);
+            client.create();
+            ensemble.pass(500);
+            leader.post(Objects.requireNonNull(leader.disk.executeNext(1)));
+            ensemble.heal();
+            ensemble.pass(10);
+        }
+
         assertThat(ensemble.explanations(3)).contains("its disk is far slower than those of its followers");
     }
 

@@ -55,6 +55,10 @@ final class DiskLag {
     }
 
     void onLogFlushed() {
+        if (disk.isFarBehind()) {
+            // With a full queue, this server has not read the ACKs until now. That is no latency of its followers.
+            learners.forEach(learner -> learner.measureSince(clock.nowNanos()));
+        }
         if (awaited != null && awaited.isAfter(history.durable())) {
             return;
         }

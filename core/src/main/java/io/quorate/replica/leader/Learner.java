@@ -86,6 +86,7 @@ public final class Learner {
     private @Nullable Zxid newestUnacked;
     private long newestSentAtNanos;
     private long ackLatencyNanos = Long.MAX_VALUE;
+    private long measuredSinceNanos = Long.MIN_VALUE;
 
     public Learner(LinkId link, Outbox outbox, long nowNanos) {
         this.link = link;
@@ -357,11 +358,18 @@ public final class Learner {
 
     void onAck(Zxid zxid) {
         if (oldestUnacked != null && oldestUnacked.isAtMost(zxid)) {
-            ackLatencyNanos = lastPacketNanos - oldestSentAtNanos;
+            if (oldestSentAtNanos >= measuredSinceNanos) {
+                ackLatencyNanos = lastPacketNanos - oldestSentAtNanos;
+            }
             oldestUnacked = newestUnacked != null && newestUnacked.isAfter(zxid) ? newestUnacked : null;
             oldestSentAtNanos = newestSentAtNanos;
             newestUnacked = null;
         }
+    }
+
+    /// The proposals that were sent before `nanos` do not count for {@link #ackLatencyNanos}.
+    void measureSince(long nanos) {
+        measuredSinceNanos = nanos;
     }
 
     /// How long the learner took to acknowledge a recent proposal; `Long.MAX_VALUE` before the first one.

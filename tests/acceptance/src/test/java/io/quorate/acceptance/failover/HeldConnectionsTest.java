@@ -122,19 +122,19 @@ final class HeldConnectionsTest extends OnTestbed {
 
     @Test
     void aLeaderWhoseDiskHangsHandsOverBeforeItsQueueIsFull() throws Exception {
-        handOverAfter(Map.of(), HangingDisk::hang, "its disk does not complete writes");
+        handOverAfter(
+                testbed.ensemble(3, Load.settings(Map.of())), HangingDisk::hang, "its disk does not complete writes");
     }
 
-    /// The delay is so long that the followers are far quicker on a busy machine, too.
+    /// The delay is so long that on a busy machine, too, the followers are far quicker and the writes fill the queue.
     @Test
     @Tag("long")
     void aLeaderWhoseDiskStaysSlowHandsOverWhenItsQueueIsFull() throws Exception {
-        handOverAfter(Map.of("leaderTimeoutMillis", "20000"), disk -> disk.slowDown(2000), "its disk is far slower");
+        Ensemble ensemble = testbed.ensemble(3, Load.settings(Map.of("leaderTimeoutMillis", "20000")));
+        handOverAfter(ensemble, disk -> disk.slowDown(2000), "its disk is far slower");
     }
 
-    private void handOverAfter(Map<String, String> settings, ThrowingConsumer<HangingDisk> fault, String reason)
-            throws Exception {
-        Ensemble ensemble = testbed.ensemble(3, Load.settings(settings));
+    private void handOverAfter(Ensemble ensemble, ThrowingConsumer<HangingDisk> fault, String reason) throws Exception {
         Member leader = ensemble.member(3);
         HangingDisk disk = testbed.closing(new HangingDisk(leader));
         ensemble.start();

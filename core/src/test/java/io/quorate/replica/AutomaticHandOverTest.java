@@ -87,16 +87,17 @@ class AutomaticHandOverTest {
     }
 
     /// With a full queue, a server reads from its peers only after each flush.
-    @Test
-    void leaderHandsOverAlthoughItsFullQueueDelaysTheAcks() {
+    @ParameterizedTest
+    @ValueSource(ints = {2, 20})
+    void leaderHandsOverInTimeIfItsQueueIsFull(int queuedFlushes) {
         ensemble.maxBacklogBytes = 0;
         TestClient client = ensemble.beginWithClientAt(3);
         TestEnsemble.Server leader = ensemble.server(3);
         ensemble.stuckDisks.add(3L);
-        client.createMany(2);
+        client.createMany(queuedFlushes);
         ensemble.pass(100);
 
-        for (int flush = 0; flush < 60 && ensemble.leads(3); flush++) {
+        for (int flush = 0; flush < 25 && ensemble.leads(3); flush++) {
             ensemble.network.block(1, 3);
             ensemble.network.block(2, 3);
             client.create();

@@ -59,16 +59,17 @@ final class DiskLag {
             // With a full queue, this server has not read the ACKs until now. That is no latency of its followers.
             learners.forEach(learner -> learner.measureSince(clock.nowNanos()));
         }
-        if (awaited != null && awaited.isAfter(history.durable())) {
-            return;
-        }
-        if (awaited == null || !isLate(clock.nowNanos() - committedAtNanos)) {
-            lateFlushes = 0;
-        } else {
+        // Behind a long queue, the awaited txn takes many flushes. Each of them can be late.
+        boolean isStillAwaited = awaited != null && awaited.isAfter(history.durable());
+        if (awaited != null && isLate(clock.nowNanos() - committedAtNanos)) {
             firstLateNanos = lateFlushes++ == 0 ? committedAtNanos : firstLateNanos;
             lastLateNanos = clock.nowNanos();
+        } else if (!isStillAwaited) {
+            lateFlushes = 0;
         }
-        awaited = null;
+        if (!isStillAwaited) {
+            awaited = null;
+        }
     }
 
     private boolean isLate(long lagNanos) {

@@ -193,18 +193,25 @@ public final class ZabChecker implements SimulationListener {
         }
         messages.onEvent(server, event);
         leaderReads.onEvent(server, event, commits.last());
+        boolean isNewLeader = false;
         for (Effect effect : effects) {
             if (effect instanceof Effect.StateChanged(ServerState state, String detail)
                     && state == ServerState.LEADING
                     && TrackedServer.isBroadcast(detail)) {
                 establish(server, state, detail);
                 complete(server, effects);
+                isNewLeader = true;
             }
         }
         server.configFiles.stepBegins();
         effects.forEach(effect -> onEffect(server, effect));
         applied.stepped(server, event, tree);
         effects.forEach(effect -> checkAfterStep(server, effect, before));
+        EnsembleConfig active = server.configFiles.current().current();
+        if (isNewLeader && server.isEstablished() && !active.mayLead(id)) {
+            throw Guarantee.I_CONFIG_LEADER.violation(
+                    "server %s goes on leading, but has activated %s", server, active.text());
+        }
     }
 
     /// Runs before the step's other effects, because a new leader's first proposals precede its state change.

@@ -1,6 +1,7 @@
 package io.quorate.simulation.plan;
 
 import io.quorate.simulation.world.CrashPoint;
+import io.quorate.simulation.world.EnsembleSettings;
 import io.quorate.simulation.world.Membership;
 import java.util.ArrayList;
 import java.util.List;
@@ -163,6 +164,22 @@ final class MembershipChanges {
         builder.add(healed + 10 * tick, ActionType.MEMBERS, 0, 1, 2, 3);
         builder.add(at, ActionType.CUT_OFF_AT, 0, CrashPoint.CONFIGURATIONS_REQUESTED.number());
         builder.add(at, ActionType.REMOVE, 1 + builder.random.nextInt(3));
+    }
+
+    /// Only the leader logs its own removal, and then all servers restart. It has the longest history, so it is elected
+    /// although the configuration that it then activates lacks it.
+    static void electRemovedLeader(PlanBuilder builder, RandomGenerator random) {
+        EnsembleSettings setting = builder.setting;
+        long at = random.nextLong(builder.millis());
+        builder.add(at, ActionType.CUT_OFF_AT, 0, CrashPoint.CONFIGURATIONS_REQUESTED.number());
+        builder.add(at, ActionType.REMOVE, 0);
+        // The operator needs a session first.
+        long logged = at + 12 * (setting.latencyMicros() + setting.flushMicros()) / 1000 + 10;
+        builder.add(logged, ActionType.POWER_ALL);
+        builder.add(logged, ActionType.HEAL);
+        for (int server = 1; server <= setting.machines(); server++) {
+            builder.add(logged + 1, ActionType.START, server);
+        }
     }
 
     /// An observer becomes a voter.

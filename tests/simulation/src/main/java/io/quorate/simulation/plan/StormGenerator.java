@@ -147,6 +147,10 @@ public final class StormGenerator {
                 && streams.stream("ending").nextInt(4) == 0) {
             MembershipChanges.endWithAbandonedChange(builder);
         }
+        RandomGenerator removal = streams.stream("removal");
+        if (builder.setting.membership().reconfigurable() && removal.nextInt(8) == 0) {
+            MembershipChanges.electRemovedLeader(builder, removal);
+        }
         ClientLoad.addAroundFaults(builder, streams.stream("load"));
         Races.addTo(builder, streams.stream("races"));
         LateWrites.addTo(builder, streams.stream("late writes"));

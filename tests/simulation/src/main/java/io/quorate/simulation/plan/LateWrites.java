@@ -2,7 +2,6 @@ package io.quorate.simulation.plan;
 
 import io.quorate.replica.NewSessions;
 import io.quorate.simulation.world.EnsembleSettings;
-import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /// Lets clients write when the leader has closed their session, but their follower has not yet. The leader must then
@@ -18,9 +17,8 @@ final class LateWrites {
 
     static void addTo(PlanBuilder builder, RandomGenerator random) {
         EnsembleSettings setting = builder.setting;
-        long latencyMicros = setting.latencyMicros();
         if (setting.service().newSessions() != NewSessions.UPGRADABLE
-                || latencyMicros < MIN_LATENCY_MICROS
+                || setting.latencyMicros() < MIN_LATENCY_MICROS
                 || random.nextBoolean()) {
             return;
         }
@@ -29,15 +27,8 @@ final class LateWrites {
             int client = 1 + random.nextInt(builder.clients);
             builder.add(atMillis, ActionType.END_SESSION, client);
             for (int i = 0; i < PIPELINES_PER_SESSION; i++) {
-                // The leader commits after four delays and a flush. A write takes two delays.
-                long micros = 2 * latencyMicros
-                        + setting.flushMicros() / 2
-                        + random.nextLong(2 * latencyMicros + setting.flushMicros());
-                builder.add(
-                        atMillis + TimeUnit.MICROSECONDS.toMillis(micros),
-                        ActionType.PIPELINE,
-                        client,
-                        random.nextLong());
+                long lateMillis = atMillis + Races.millisUntilCommit(setting, random);
+                builder.add(lateMillis, ActionType.PIPELINE, client, random.nextLong());
             }
         }
     }

@@ -25,8 +25,7 @@ final class Races {
 
     static void addTo(PlanBuilder builder, RandomGenerator random) {
         EnsembleSettings setting = builder.setting;
-        long latencyMicros = setting.latencyMicros();
-        if (setting.servers() > MAX_VOTERS || latencyMicros < MIN_LATENCY_MICROS) {
+        if (setting.servers() > MAX_VOTERS || setting.latencyMicros() < MIN_LATENCY_MICROS) {
             return;
         }
         int races = builder.clients == 1 || setting.linearizableReads() ? RACES_WITHOUT_STALE_READS : RACES;
@@ -36,13 +35,18 @@ final class Races {
             builder.add(atMillis, ActionType.RACE_WRITE, writer);
             for (int reader = 1; reader <= builder.clients; reader++) {
                 for (int i = 0; reader != writer && i < READS_PER_CLIENT; i++) {
-                    // The follower commits after three delays and a flush. The read takes one delay.
-                    long micros = 2 * latencyMicros
-                            + setting.flushMicros() / 2
-                            + random.nextLong(2 * latencyMicros + setting.flushMicros());
-                    builder.add(atMillis + TimeUnit.MICROSECONDS.toMillis(micros), ActionType.RACE_READ, reader);
+                    builder.add(atMillis + millisUntilCommit(setting, random), ActionType.RACE_READ, reader);
                 }
             }
         }
+    }
+
+    /// How long after a write a client must send a request that reaches a server near that write's commit. A follower
+    /// commits early after three delays and a flush, the leader after four. The request takes one delay or two.
+    static long millisUntilCommit(EnsembleSettings setting, RandomGenerator random) {
+        long latencyMicros = setting.latencyMicros();
+        return TimeUnit.MICROSECONDS.toMillis(2 * latencyMicros
+                + setting.flushMicros() / 2
+                + random.nextLong(2 * latencyMicros + setting.flushMicros()));
     }
 }

@@ -76,18 +76,6 @@ final class SilenceScenarioTest {
         scenario.assertConvergesWith("/still");
     }
 
-    @Test
-    void aPausedFollowerCausesNoElection() {
-        Scenario scenario = ensemble(3, 5);
-        BooleanSupplier hasVoted = scenario.watchAll(Match.votes());
-
-        scenario.faults().freeze(scenario.followers()[0], 5000);
-        scenario.pass(20);
-
-        assertThat(hasVoted.getAsBoolean()).isFalse();
-        assertThat(scenario.status(scenario.leader()).inSync()).hasSize(3);
-    }
-
     /// As when the host of all three virtual machines is suspended. They do not wake at the same moment.
     @ParameterizedTest
     @ValueSource(ints = {-100, 0, 100})

@@ -16,6 +16,7 @@ public final class HeldClientsChecker extends CompositeListener {
         RoleTracker roles = new RoleTracker();
         moves = new MoveChecker(setting.confirmsSessions(), counters);
         add(roles, PerServer.untilItStops(_ -> new HoldChecker(roles, setting.failover(), counters)), moves, owners);
+        add(PerServer.untilItStops(_ -> new FormerLinkChecker(roles)));
     }
 
     /// Called for each committed txn, in order.

@@ -43,7 +43,7 @@ public final class StateChecker extends CompositeListener {
         SnapshotChecker snapshots = new SnapshotChecker(states, roles, trees, reload);
         // The order matters: listeners before `conversations` see the connections as they were before the step.
         add(roles, states, requests, pings, reports, expiry, conversations, sessions, trees, snapshots, replays);
-        add(new ClientAheadChecker());
+        add(new ClientAheadChecker(), PerServer.untilItStops(_ -> new InheritanceChecker(roles)));
     }
 
     private void granted(ServerView server, ConnectionTracker.Handshake conversation, SessionId session) {

@@ -55,6 +55,22 @@ final class Ambushes {
         }
     }
 
+    /// Delays the update of a registration, and returns whether a second process is to take the znode meanwhile.
+    boolean delaysUpdate(RecipeClient client, Wire wire, Request request) {
+        if (stage.isCalm()
+                || !faults.has(Fault.SECOND_PROCESS_WITH_THE_SAME_ID)
+                || !(request instanceof Request.SetData update)
+                || !Registrations.SERVICES.contains(Truth.parent(String.valueOf(update.path())))) {
+            return false;
+        }
+        faults.record(Fault.SECOND_PROCESS_WITH_THE_SAME_ID, client.process);
+        long untilNanos = faults.until(0, 0.3);
+        wire.up.delayUntil(untilNanos);
+        // Otherwise the first process would take the znode back at once.
+        wire.down.delayUntil(Math.max(untilNanos, faults.untilAnyTime()));
+        return true;
+    }
+
     private void inject(Fault fault, RecipeClient client, Wire wire, @Nullable Attempt lease) {
         faults.record(fault, client.process);
         switch (fault) {

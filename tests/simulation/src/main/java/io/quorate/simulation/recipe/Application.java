@@ -35,7 +35,7 @@ final class Application {
     private final RandomGenerator random;
     private final List<LockUser> threads = new ArrayList<>();
     private final List<CheckedView> views = new ArrayList<>();
-    private @Nullable Attempt probe;
+    private final List<Attempt> probes = new ArrayList<>();
 
     Application(Stage stage, RecipeClient client, Workload workload, LeaseChecker leases, Registrations registrations) {
         this.stage = stage;
@@ -132,17 +132,19 @@ final class Application {
                 leases.queues.checkNoOrphans(client, lock);
             }
         }
-        if (probe != null && probe.token != 0) {
-            leases.follow(probe);
-        } else if (probe != null && probe.contender.result().isDone()) {
-            leases.onGranted(probe);
+        for (Attempt probe : probes) {
+            if (probe.token != 0) {
+                leases.follow(probe);
+            } else if (!probe.left && probe.contender.result().isDone()) {
+                leases.onGranted(probe);
+            }
         }
     }
 
     /// Takes a lock, and keeps it until {@link #leaveAll}.
     Attempt hold(String lock) {
-        probe = leases.begin(client, lock, LockKind.MUTEX, false, true);
-        return probe;
+        probes.add(leases.begin(client, lock, LockKind.MUTEX, false, true));
+        return probes.getLast();
     }
 
     /// Closes the recipes and the session.
@@ -159,10 +161,7 @@ final class Application {
         views.forEach(CheckedView::close);
         views.clear();
         registrant.unregister();
-        if (probe != null) {
-            probe.left = true;
-            var _ = probe.contender.leave();
-        }
+        probes.reversed().forEach(Attempt::leave);
     }
 
     /// What has not come to rest yet, or null.

@@ -42,6 +42,13 @@ final class Applications {
         started.add(new Application(stage, client, workload, leases, registrations));
     }
 
+    /// Starts a second process, if the host has exactly one.
+    void startTwin(int host) {
+        if (running().stream().filter(one -> one.client.host == host).count() == 1) {
+            start(host);
+        }
+    }
+
     List<Application> running() {
         return started.stream()
                 .filter(application -> application.client.isOpen())
@@ -58,6 +65,9 @@ final class Applications {
         @Override
         public void onSending(RecipeClient client, Wire wire, Request request) {
             ambushes.onSending(client, wire, request, leases.leaseOf(client));
+            if (ambushes.delaysUpdate(client, wire, request)) {
+                stage.at(stage.now(), () -> startTwin(client.host));
+            }
         }
 
         @Override

@@ -46,6 +46,11 @@ final class Attempt {
         contender = client.recipes.contend(lock, waits);
     }
 
+    void leave() {
+        left = true;
+        var _ = contender.leave();
+    }
+
     boolean isShared() {
         return lock.kind() == LockKind.READ || lock.kind() == LockKind.PERMIT;
     }

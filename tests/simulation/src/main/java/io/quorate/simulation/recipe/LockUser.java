@@ -76,8 +76,7 @@ final class LockUser {
             stage.count(Situation.LEASE_OUTLASTS_A_RECONNECT);
         }
         process.note(() -> "LEAVES " + leaving);
-        leaving.left = true;
-        var _ = leaving.contender.leave();
+        leaving.leave();
         attempt = null;
         rest();
     }

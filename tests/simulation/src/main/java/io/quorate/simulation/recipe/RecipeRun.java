@@ -15,6 +15,7 @@ import java.io.StringWriter;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One run: applications use the recipes under faults; then the faults end and everything must come to rest; then
@@ -96,7 +97,8 @@ public final class RecipeRun implements Run {
 
     private void run() {
         faults.servers.startAll();
-        new TimedFaults(stage, faults, applications).schedule();
+        TimedFaults timed = new TimedFaults(stage, faults, applications);
+        timed.schedule();
         stage.world.runUntil(stage.calmAtNanos);
         stage.journal.note("FAULT", () -> "all faults end");
         faults.servers.endAllFaults();
@@ -104,6 +106,8 @@ public final class RecipeRun implements Run {
         await(this::unsettled);
         if (seed() % 4 == 0) {
             keepLeaseOverSilence();
+        } else if (seed() % 16 == 1) {
+            evictAmongLocalWaiters(timed);
         }
         applications.running().forEach(Application::leaveAll);
         await(this::leftOver);
@@ -153,7 +157,7 @@ public final class RecipeRun implements Run {
         Application application = applications.running().getFirst();
         await(this::unhealthy);
         Attempt lease = application.hold(Locks.MUTEX);
-        await(() -> lease.token != 0 ? null : Guarantee.R_SERVED.violation("%s gets no free lock", lease));
+        awaitLease(lease);
         runFor(stage.timeouts(faults.random, 0.5, 1));
         int writes = application.client.writes();
         runFor(stage.timeoutNanos);
@@ -173,6 +177,27 @@ public final class RecipeRun implements Run {
             throw Guarantee.R_KEPT.violation("%s has ended, although only one connection has failed", lease);
         }
         stage.count(Situation.LEASE_OUTLASTS_A_SILENT_SERVER);
+    }
+
+    /// The third of these waiters is the first whose znode others may take over. An operator deletes that znode.
+    private void evictAmongLocalWaiters(TimedFaults timed) {
+        Application application = applications.running().getFirst();
+        await(this::unhealthy);
+        application.client.sharesName = true;
+        List<Attempt> waiters =
+                Stream.generate(() -> application.hold(Locks.MUTEX)).limit(5).toList();
+        for (Attempt waiter : waiters) {
+            awaitLease(waiter);
+            if (waiter == waiters.get(2)) {
+                timed.deleteChild(Locks.ALL, znode -> znode.stat().czxid() == waiter.czxid);
+                runFor(2 * stage.timeoutNanos);
+            }
+            application.client.process.schedule(0, waiter::leave);
+        }
+    }
+
+    private void awaitLease(Attempt attempt) {
+        await(() -> attempt.token != 0 ? null : Guarantee.R_SERVED.violation("%s gets no free lock", attempt));
     }
 
     private @Nullable InvariantViolation unhealthy() {

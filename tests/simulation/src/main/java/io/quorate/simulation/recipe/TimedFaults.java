@@ -104,15 +104,10 @@ final class TimedFaults {
     /// A supervisor takes a paused process for dead.
     private void startTwin(RecipeClient client, long untilNanos) {
         client.process.pauseUntil(untilNanos);
-        if (applications.running().stream()
-                        .filter(one -> one.client.host == client.host)
-                        .count()
-                == 1) {
-            applications.start(client.host);
-        }
+        applications.startTwin(client.host);
     }
 
-    private void deleteChild(List<String> parents, Predicate<Znode> isEligible) {
+    void deleteChild(List<String> parents, Predicate<Znode> isEligible) {
         List<String> paths = new ArrayList<>();
         for (String parent : parents) {
             for (Znode znode : stage.truth.children(parent)) {

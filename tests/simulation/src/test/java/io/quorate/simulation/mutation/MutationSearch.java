@@ -63,7 +63,7 @@ final class MutationSearch implements Closeable {
     /// Compiles the classes that the mutation changes.
     ///
     /// @throws IllegalStateException if the mutation no longer matches the source, or does not compile
-    Map<String, byte[]> compile(Mutation mutation) throws IOException {
+    private Map<String, byte[]> compile(Mutation mutation) throws IOException {
         try {
             return compiler.compile(mutation.mutate(this::source));
         } catch (IllegalStateException e) {

@@ -21,9 +21,9 @@ final class SingleBitError {
         Adler32 adler = new Adler32();
         adler.update(tail, LogFile.RECORD_HEADER_BYTES, length);
         long found = adler.getValue();
-        if (found == expected) {
-            int last = tail[LogFile.RECORD_HEADER_BYTES + length];
-            return Integer.bitCount((last ^ LogFile.END_OF_RECORD) & 0xFF) == 1;
+        int wrongInEndMarker = (tail[LogFile.RECORD_HEADER_BYTES + length] ^ LogFile.END_OF_RECORD) & 0xFF;
+        if (wrongInEndMarker != 0) {
+            return found == expected && Integer.bitCount(wrongInEndMarker) == 1;
         }
         return Long.bitCount(expected ^ found) == 1 || inEntry(tail, length, found, expected);
     }

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.Variants;
+import io.quorate.model.OpCode;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.protocol.txn.Txn;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.log.TxnLog;
@@ -13,6 +15,7 @@ import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.tree.Tree;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -127,6 +130,24 @@ class TornLogTest {
                             logOf(many.subList(0, (int) txn.zxid().counter())).length <= missingFrom(missing, log))
                     .count();
             assertThat(last).as("sector %d", sector).isEqualTo(whole == 0 ? Zxid.ZERO : Zxid.of(1, whole));
+        }
+    }
+
+    /// This txn ends with the version 1, so it may lose only one bit besides its end marker.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100_000})
+    void aMissingSectorMayBeginAtAnyByteOfARecord(int valueBytes) {
+        List<LoggedTxn> txns = new ArrayList<>(Txns.upTo(20));
+        txns.set(0, Txns.create(Zxid.of(1, 1), "/first", ""));
+        byte[] value = new byte[valueBytes];
+        txns.set(1, Txns.seal(Zxid.of(1, 2), new Txn.SetData(OpCode.SET_DATA, "/first", value, 1)));
+        int unpadded = logOf(txns.subList(0, 2)).length;
+        int sector = (unpadded / 512 + 1) * 512;
+        for (int lostBytes = 1; lostBytes < 60; lostBytes++) {
+            txns.set(0, Txns.create(Zxid.of(1, 1), "/first", "x".repeat(sector + lostBytes - unpadded)));
+            byte[] log = logOf(txns);
+            Arrays.fill(log, sector, sector + 512, (byte) 0);
+            assertThat(load(log)).as("without the last %d bytes", lostBytes).isEqualTo(Zxid.of(1, 1));
         }
     }
 

@@ -86,6 +86,29 @@ final class StalledDiskTest {
         assertThat(lockstep.tree(1).digest()).isEqualTo(lockstep.tree(5).digest());
     }
 
+    /// The cache shrinks to its limit when the disk has written, here without a further write.
+    @ParameterizedTest
+    @ValueSource(ints = {1900, 100_000})
+    void aFollowerCatchesUpWithALeaderWhoseDiskHasHung(int valueBytes) {
+        LockstepEnsemble lockstep = new LockstepEnsemble(5);
+        lockstep.recentTxns = 2;
+        lockstep.maxBacklogBytes = Integer.MAX_VALUE;
+        lockstep.peers = PeerLimits.DEFAULT.with(new SyncLimits(false, 10, 100, 1, 1000));
+        TestClient writer = lockstep.beginWithClientAt(5);
+        lockstep.kill(1);
+        lockstep.stuckDisks.add(5L);
+        for (int i = 0; i < 100; i++) {
+            lockstep.call(writer, new Request.SetData("/", new byte[valueBytes], -1));
+        }
+        lockstep.stuckDisks.clear();
+        lockstep.settle();
+
+        lockstep.startUntilServing(1);
+
+        assertThat(lockstep.lastSynchronization(1)).isEqualTo("diff and 100 txns");
+        assertThat(lockstep.tree(1).digest()).isEqualTo(lockstep.tree(5).digest());
+    }
+
     /// The follower that it cannot reach may form a quorum with the other one.
     @Test
     void aLeaderThatNeedsItsDiskForAQuorumGivesUp() {

@@ -172,8 +172,10 @@ public final class RecentTxns {
         }
     }
 
-    /// Evicts the remaining txns beyond the limits, which are all in the oldest chunk. Each query begins with this.
+    /// Evicts all txns beyond the limits. Each query begins with this.
     private void evictTxns() {
+        // Whole chunks can be beyond the limits if fewer txns are kept than at the last addition.
+        evictChunks();
         while (exceedsLimits(count, bytes)) {
             bytes -= chunks.getFirst().removeFirst();
             count--;

@@ -179,6 +179,26 @@ class SilentLeaderTest {
         assertThat(ensemble.leaders).hasSize(1);
     }
 
+    /// Server 3 has a majority before the others pass on the vote of server 4.
+    @Test
+    void aBrokenLinkBetweenTheBestCandidatesCausesNoSeriesOfRounds() {
+        ensemble = new LockstepEnsemble(5);
+        ensemble.begin();
+        ensemble.partition(3, 4);
+        ensemble.server(3).post(new Event.PeerLost(new ServerId(4)));
+        ensemble.server(4).post(new Event.PeerLost(new ServerId(3)));
+        ensemble.server(4).freeze();
+        ensemble.crash(5);
+        ensemble.servers.values().forEach(server -> server.post(new Event.PeerLost(new ServerId(5))));
+
+        ensemble.tripsUntil(() -> ensemble.status(3).state() == ServerState.LEADING, 10);
+        ensemble.server(4).thaw();
+        ensemble.settle();
+
+        assertThat(ensemble.explanations(3)).doesNotContain("round 6");
+        ensemble.passUntilServing(1, 2, 4);
+    }
+
     @Test
     void twoOfFiveAreNoQuorum() {
         ensemble = new LockstepEnsemble(5);

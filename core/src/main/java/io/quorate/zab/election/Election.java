@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Times are monotonic nanoseconds of the caller's clock.
 public final class Election {
-    /// How long a majority waits for a better vote. It does not wait if all connected voters agree.
+    /// How long a majority waits for a better vote. It does not wait if all awaited voters agree.
     static final long FINALIZE_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private static final int FORMAT_WITH_CONFIG = 2;
@@ -71,6 +71,10 @@ public final class Election {
 
     /// The servers that have disconnected since their last notification.
     private final Set<ServerId> disconnected = new TreeSet<>();
+
+    /// Whether their votes are awaited too, because an election without a wait has led to no epoch. Such a server may
+    /// be the best candidate, with only its link to this one broken. Each new round would then fail at once.
+    private boolean awaitsDisconnected;
 
     /// When each non-voter was last answered during an election.
     private final Map<ServerId, Long> nonVoterReplyNanos = new TreeMap<>();
@@ -223,6 +227,7 @@ public final class Election {
     /// After synchronization, the advertised vote carries the established epoch, so that a restarted server finds
     /// a majority of equal votes.
     public void adoptEpoch(long epoch) {
+        awaitsDisconnected = false;
         currentVote = new Vote(currentVote.leader(), currentVote.zxid(), currentVote.round(), epoch);
     }
 
@@ -526,7 +531,8 @@ public final class Election {
             if (eligibility.mustBecomeCandidate(proposal)) {
                 finalizeWait.dueBy(candidacy.nextStartNanos(nowNanos) + FINALIZE_WAIT_NANOS);
             }
-        } else if (thisRound.isUnanimousFor(own, disconnected)) {
+        } else if (thisRound.isUnanimousFor(own, awaitsDisconnected ? Set.of() : disconnected)) {
+            awaitsDisconnected = true;
             decide(proposal);
         } else if (finalizeWait.isStopped()) {
             explainCount(Sentence.of(

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.random.RandomGenerator;
 
-/// The content of a file, both as readers see it and as it is durable. Except for a crash and a copy, the cost
-/// of an operation depends only on the sectors that it touches.
+/// The content of a file, both as readers see it and as it is durable. Except for the first change after
+/// a crash or a copy, the cost of an operation depends only on the sectors that it touches.
 final class StoredFile {
     private static final int SECTOR_BYTES = 512;
 
@@ -19,6 +19,9 @@ final class StoredFile {
 
     /// The sectors that the next sync has to write.
     private final BitSet dirty = new BitSet();
+
+    /// Whether the arrays must be copied before a change. Checks copy whole disks, and change few of their files.
+    private boolean isShared;
 
     int size() {
         return size;
@@ -39,6 +42,7 @@ final class StoredFile {
 
     /// Silently flips a bit in both the durable and the cached content.
     void flip(int offset, int bit) {
+        unshare();
         durable[offset] ^= (byte) (1 << bit);
         if (offset < size) {
             content[offset] ^= (byte) (1 << bit);
@@ -46,6 +50,7 @@ final class StoredFile {
     }
 
     void write(int position, byte[] bytes, int offset, int length) {
+        unshare();
         if (position + length > size) {
             resize(position + length);
         }
@@ -54,6 +59,7 @@ final class StoredFile {
     }
 
     void resize(int newSize) {
+        unshare();
         if (newSize < size) {
             Arrays.fill(content, newSize, size, (byte) 0);
         } else {
@@ -90,22 +96,34 @@ final class StoredFile {
         }
         dirty.clear();
         size = durableSize;
-        content = Arrays.copyOf(durable, size);
+        content = durable;
+        isShared = true;
     }
 
     StoredFile copy() {
         StoredFile copy = new StoredFile();
-        copy.content = copyOfBytes();
-        copy.durable = Arrays.copyOf(durable, durableSize);
+        isShared = true;
+        copy.isShared = true;
+        copy.content = content;
+        copy.durable = durable;
         copy.size = size;
         copy.durableSize = durableSize;
         copy.dirty.or(dirty);
         return copy;
     }
 
+    private void unshare() {
+        if (isShared) {
+            isShared = false;
+            content = copyOfBytes();
+            durable = Arrays.copyOf(durable, durableSize);
+        }
+    }
+
     /// Sets the durable size. New sectors read as zeros until they are synced.
     private void setDurableSize(int newSize) {
         if (newSize < durableSize) {
+            unshare();
             Arrays.fill(durable, newSize, durableSize, (byte) 0);
         } else {
             durable = ensureCapacity(durable, newSize);
@@ -117,6 +135,7 @@ final class StoredFile {
         int begin = sector * SECTOR_BYTES;
         int length = Math.min(SECTOR_BYTES, Math.min(size, durableSize) - begin);
         if (length > 0) {
+            unshare();
             System.arraycopy(content, begin, durable, begin, length);
         }
     }

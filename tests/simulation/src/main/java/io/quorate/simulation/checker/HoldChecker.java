@@ -193,11 +193,12 @@ final class HoldChecker implements SimulationListener {
     }
 
     /// The oldest unanswered request of a kept connection waits for the leader, so the leader must get it now.
-    /// It may also wait until the session is confirmed.
+    /// It may also wait until the session is confirmed. If the client's ping is overdue, that needs the ping.
     private void checkContinued(ServerId server, List<Effect> effects) {
         for (Connection connection : connections.values()) {
             Event.ClientRequest oldest = connection.unanswered.peek();
             if (oldest != null
+                    && nowNanos - connection.lastRequestNanos <= connection.timeoutNanos / 3
                     && effects.stream().noneMatch(effect -> forwards(effect, connection.session, oldest.xid()))) {
                 throw Guarantee.I_REPLY_ONCE.violation(
                         "server %s ends its hold, but neither answers nor forwards %s", server, oldest);

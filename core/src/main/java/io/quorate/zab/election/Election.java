@@ -52,6 +52,9 @@ public final class Election {
     private Configurations configurations;
     private VoteOrder order;
 
+    /// Of the active configuration. Writing it for each notification took 3 % of a simulation's time.
+    private String configText;
+
     private ServerState state = ServerState.LOOKING;
     private boolean searching;
     private boolean alone;
@@ -96,6 +99,7 @@ public final class Election {
             ElectionOutput output) {
         this.self = self;
         this.configurations = configurations;
+        configText = configurations.current().text();
         this.output = output;
         this.backoff = backoff;
         capabilities = PeerCapabilities.ofServer(maxTxnBytes);
@@ -111,6 +115,7 @@ public final class Election {
     /// Sets the configurations that define the voters. This does not restart a running election.
     public void setConfigurations(Configurations configurations) {
         this.configurations = configurations;
+        configText = configurations.current().text();
         order = new VoteOrder(configurations);
         thisRound.setConfigurations(configurations);
         outOfElection.setConfigurations(configurations);
@@ -257,7 +262,7 @@ public final class Election {
     /// its vote if it is already looking. ZooKeeper's followers ignore the question.
     public void suspectLeader() {
         ElectionNotification notification = new ElectionNotification(
-                state, currentVote, FORMAT_WITH_CONFIG, configurations.current().text(), capabilities, true, report);
+                state, currentVote, FORMAT_WITH_CONFIG, configText, capabilities, true, report);
         configurations.voterIds().stream()
                 .filter(voter -> !voter.equals(self) && !voter.equals(currentVote.leader()))
                 .forEach(voter -> output.send(voter, notification));
@@ -578,8 +583,7 @@ public final class Election {
     }
 
     private ElectionNotification notification(ServerState senderState, Vote vote) {
-        return new ElectionNotification(
-                senderState, vote, FORMAT_WITH_CONFIG, configurations.current().text(), capabilities, false, report);
+        return new ElectionNotification(senderState, vote, FORMAT_WITH_CONFIG, configText, capabilities, false, report);
     }
 
     private ElectionNotification currentProposal() {

@@ -62,7 +62,11 @@ public record Configurations(EnsembleConfig current, EnsembleConfig lastSeen) {
     /// The voters of both configurations, in ascending order.
     public List<ServerId> voterIds() {
         List<ServerId> voters = new ArrayList<>(current.voterIds());
-        lastSeen.voterIds().stream().filter(voter -> !current.isVoter(voter)).forEach(voters::add);
+        for (ServerId voter : lastSeen.voterIds()) {
+            if (!voters.contains(voter)) {
+                voters.add(voter);
+            }
+        }
         voters.sort(null);
         return voters;
     }

@@ -1,6 +1,7 @@
 package io.quorate.zab.quorum;
 
 import io.quorate.model.ServerId;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -56,10 +57,14 @@ public record EnsembleConfig(
 
     /// The ids of the voters, in ascending order.
     public List<ServerId> voterIds() {
-        return members.values().stream()
-                .filter(Member::votes)
-                .map(Member::server)
-                .toList();
+        // Called for each notification. With a stream, this took 3 % of a simulation's time.
+        List<ServerId> voters = new ArrayList<>(members.size());
+        for (Member member : members.values()) {
+            if (member.votes()) {
+                voters.add(member.server());
+            }
+        }
+        return Collections.unmodifiableList(voters);
     }
 
     public int voters() {

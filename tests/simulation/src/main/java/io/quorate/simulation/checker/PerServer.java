@@ -5,16 +5,13 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 
 /// Runs a checker that looks at only one server: each server gets its own instance at its first step. An instance sees
 /// steps, stops and the end of the run.
 public final class PerServer<T extends SimulationListener> implements SimulationListener {
-    // Never iterated, so hash order cannot affect a run.
-    private final Map<ServerId, T> checkers = new HashMap<>();
+    private final ByServer<T> checkers = new ByServer<>();
     private final Function<ServerId, T> factory;
     private final boolean survivesRestarts;
 
@@ -32,7 +29,12 @@ public final class PerServer<T extends SimulationListener> implements Simulation
     }
 
     T of(ServerView server) {
-        return checkers.computeIfAbsent(server.id(), factory);
+        T checker = checkers.get(server.id());
+        if (checker == null) {
+            checker = factory.apply(server.id());
+            checkers.put(server.id(), checker);
+        }
+        return checker;
     }
 
     @Override

@@ -8,9 +8,8 @@ import io.quorate.replica.Recovered;
 import io.quorate.replica.Status;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 
 /// Tracks each server's role before and after the current step. Reads a server's status only after a state
 /// change, and until the server serves.
@@ -31,9 +30,8 @@ final class RoleTracker implements SimulationListener {
         }
     }
 
-    // Never iterated, so hash order cannot affect a run.
-    private final Map<ServerId, Role> now = new HashMap<>();
-    private final Map<ServerId, Role> before = new HashMap<>();
+    private final ByServer<Role> now = new ByServer<>();
+    private final ByServer<Role> before = new ByServer<>();
 
     @Override
     public void started(ServerView server, Recovered recovered) {
@@ -62,11 +60,11 @@ final class RoleTracker implements SimulationListener {
     }
 
     Role now(ServerId server) {
-        return now.getOrDefault(server, Role.NONE);
+        return Objects.requireNonNullElse(now.get(server), Role.NONE);
     }
 
     Role before(ServerId server) {
-        return before.getOrDefault(server, Role.NONE);
+        return Objects.requireNonNullElse(before.get(server), Role.NONE);
     }
 
     /// Whether the server entered the broadcast phase in the current step.

@@ -9,7 +9,9 @@ import io.quorate.replica.Rejoin;
 import io.quorate.simulation.report.Guarantee;
 import io.quorate.storage.memory.BitFlip;
 import io.quorate.storage.memory.FaultyDisk;
+import io.quorate.zab.quorum.EnsembleConfig;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -316,10 +318,17 @@ public final class DataLoss {
         return found != null && found.mayVote() && !machine.looksNew() && !machine.isRolledBack();
     }
 
-    /// Whether `servers` are a quorum of the newest configuration, and of any that is proposed.
+    /// Whether `servers` are a quorum of the newest configuration, of any that is proposed, and of the newest that
+    /// one of them has activated: the others may lose their knowledge of a commit.
     private boolean isQuorumEverywhere(List<ServerId> servers) {
         return world.operatorView().newest().isQuorum(servers)
-                && world.machines().stream().allMatch(machine -> machine.isQuorumInFiles(servers));
+                && world.machines().stream().allMatch(machine -> machine.isQuorumInFiles(servers))
+                && servers.stream()
+                        .map(server ->
+                                world.machine(server).storedConfigurations().current())
+                        .max(Comparator.comparingLong(EnsembleConfig::version))
+                        .filter(active -> active.version() > 0 && !active.isQuorum(servers))
+                        .isEmpty();
     }
 
     private List<ServerId> othersThan(Machine machine) {

@@ -3,6 +3,7 @@ package io.quorate.simulation.world;
 import io.quorate.model.ServerId;
 import io.quorate.replica.Rejoin;
 import io.quorate.zab.quorum.ConfigLines;
+import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.MalformedConfigException;
 import io.quorate.zab.quorum.Member;
@@ -92,6 +93,14 @@ public final class OperatorView {
         EnsembleConfig known = newest();
         Member.Role role = known.groups() == null ? Member.Role.PARTICIPANT : Member.Role.OBSERVER;
         SortedMap<ServerId, Member> members = new TreeMap<>(known.members());
+        // A voter that has missed the commit of the server's removal may need it for a quorum, at its former address.
+        for (ServerId voter : known.voterIds()) {
+            Configurations stored = world.machine(voter).storedConfigurations();
+            Member former = stored.current().member(server);
+            if (former != null && stored.lastSeen().version() == known.version()) {
+                members.putIfAbsent(server, new Member(server, former.addresses(), role, former.clientAddress()));
+            }
+        }
         members.putIfAbsent(server, member(server, role));
         return new EnsembleConfig(members, known.groups(), 0);
     }

@@ -209,6 +209,24 @@ class ReconfigurationTest {
         assertThat(reconfig(3, null, "2")).contains("server.1=").doesNotContain("server.2=");
     }
 
+    /// Server 1 has not received the first change when the second arrives.
+    @Test
+    void followerThatHasJustBecomeAnObserverDoesNotCountForTheNewQuorum() {
+        LockstepEnsemble lockstep = new LockstepEnsemble(3);
+        lockstep.enableReconfig();
+        TestClient client = lockstep.beginWithClientAt(3);
+        lockstep.blockAfterDelivery(3, 1);
+        lockstep.call(client, new Request.Reconfig(serverLine(1, Role.OBSERVER), null, null, -1));
+
+        int xid = client.send(new Request.Reconfig(serverLine(1, Role.PARTICIPANT), "2", null, -1));
+        lockstep.settle();
+        lockstep.heal();
+        client.create();
+
+        lockstep.passUntil(() -> !client.acknowledged.isEmpty());
+        assertThat(client.replyTo(xid).orElseThrow().error()).isEqualTo(ErrorCode.NEW_CONFIG_NO_QUORUM);
+    }
+
     @Test
     void reconfigIsRejectedIfDisabled() {
         ensemble.membership = MembershipSettings.DEFAULT;

@@ -133,6 +133,8 @@ final class Reconfiguration {
 
     private boolean hasQuorum(EnsembleConfig requested, List<ServerId> synced) {
         List<ServerId> available = new ArrayList<>(synced);
+        // Such a follower is about to reconnect as an observer, and then acknowledges nothing.
+        available.removeIf(membership.config()::isObserver);
         available.add(settings.self());
         return requested.isQuorum(available);
     }

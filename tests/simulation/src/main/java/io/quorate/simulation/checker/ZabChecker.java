@@ -367,12 +367,9 @@ public final class ZabChecker implements SimulationListener {
         } else if (effect instanceof Effect.SendToClient(var connection, var message)) {
             if (message instanceof ServerMessage.Reply reply) {
                 leaderReads.onReply(server, connection, reply);
-                if (before == ServerState.LEADING
-                        && !server.isBroadcasting()
-                        && reply.zxid().value() > 0) {
-                    // A leader without learners may commit, reply and step down in one step.
-                    commits.commit(server, proposals.require(reply.zxid(), "replies at", server));
-                }
+            }
+            if (before == ServerState.LEADING && !server.isBroadcasting()) {
+                commits.onSentByFormerLeader(server, message, proposals);
             }
             commits.onSentToClient(server, message, proposals);
             if (server.state == before) {

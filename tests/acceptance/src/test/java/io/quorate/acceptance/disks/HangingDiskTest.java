@@ -33,17 +33,23 @@ final class HangingDiskTest extends OnTestbed {
 
     @Test
     void aLeaderWhoseDiskHangsServesUntilItIsFarBehind() throws Exception {
-        replaceLeader(20);
+        StockClient reader = replaceLeader(20);
+
+        Eventually.passes("its client sees the change", () -> {
+            assertThat(reader.zk().getData("/value", false, null)).containsExactly(3);
+            assertThat(reader.events().ofZnodes()).hasSize(1);
+        });
     }
 
     /// The followers' clients write more than the leader's heap holds.
     @Test
     @Tag("long")
     void aLeaderWhoseDiskHangsSurvivesLargeWrites() throws Exception {
-        replaceLeader(250);
+        StockClient _ = replaceLeader(250);
     }
 
-    private void replaceLeader(int largeWrites) throws Exception {
+    /// Returns a client that knows only the former leader. Its session expires if the writes take long.
+    private StockClient replaceLeader(int largeWrites) throws Exception {
         Ensemble ensemble = testbed.ensemble(3, SETTINGS);
         Member leader = ensemble.member(3);
         leader.setDirectories(leader.dataDirectory(), leader.directory().resolve("txns"));
@@ -72,10 +78,8 @@ final class HangingDiskTest extends OnTestbed {
 
         disk.resume();
         awaitRecovery(leader);
-        Eventually.passes("its client sees the change", () -> {
-            assertThat(reader.zk().getData("/value", false, null)).containsExactly(3);
-            assertThat(reader.events().ofZnodes()).hasSize(1);
-        });
+        assertThat(testbed.connect(leader).zk().getData("/value", false, null)).containsExactly(3);
+        return reader;
     }
 
     /// The leader's disk needs several times `syncLimit` for what the followers commit, and its heap

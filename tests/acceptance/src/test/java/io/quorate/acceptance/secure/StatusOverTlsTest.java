@@ -2,6 +2,7 @@ package io.quorate.acceptance.secure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
@@ -43,8 +44,9 @@ final class StatusOverTlsTest extends OnTestbed {
         Command status = zkServer("status")
                 .with(
                         "CLIENT_JVMFLAGS",
-                        "-Dzookeeper.ssl.trustStore.location=" + trusted + " -Dzookeeper.ssl.keyStore.location=" + key
-                                + " -Dzookeeper.ssl.keyStore.password=" + Authority.PASSWORD);
+                        String.join(" ", Flavor.JVM_FLAGS) + " -Dzookeeper.ssl.trustStore.location=" + trusted
+                                + " -Dzookeeper.ssl.keyStore.location=" + key + " -Dzookeeper.ssl.keyStore.password="
+                                + Authority.PASSWORD);
         Eventually.holds("status shows the mode", () -> status.run().out().contains("Mode: standalone\n"));
 
         Outcome unknown = zkServer("status").run();

@@ -26,6 +26,9 @@ final class CuratorRecipesTest {
     /// Its faults come from a subclass of ZooKeeper's server.
     private static final String NEEDS_ZOOKEEPER = RECIPES + "leader.TestLeaderSelectorEdges";
 
+    /// Its client must connect within half a second, so it runs while no other JVM starts.
+    private static final String RUNS_ALONE = "org.apache.curator.connection.TestThreadLocalRetryLoop";
+
     @Test
     void someThatDependLittleOnTiming(@TempDir Path folder) throws Exception {
         assertThat(passed(List.of(RECIPES + "locks.TestLockACLs"), folder)).isGreaterThan(1);
@@ -43,8 +46,9 @@ final class CuratorRecipesTest {
                     .map(JarEntry::getName)
                     .filter(file -> file.matches(".*/Test\\w+\\.class"))
                     .map(file -> file.replace(".class", "").replace('/', '.'))
-                    .filter(name -> !name.equals(NEEDS_ZOOKEEPER))
+                    .filter(name -> !name.equals(NEEDS_ZOOKEEPER) && !name.equals(RUNS_ALONE))
                     .toList();
+            assertThat(passed(List.of(RUNS_ALONE), folder)).isPositive();
             assertThat(passed(all, folder)).isGreaterThan(250);
         }
     }

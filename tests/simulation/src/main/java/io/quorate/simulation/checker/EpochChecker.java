@@ -24,6 +24,10 @@ final class EpochChecker {
         return established.size();
     }
 
+    boolean hasEstablishedAfter(long epoch) {
+        return established.keySet().stream().anyMatch(later -> later > epoch);
+    }
+
     boolean isEstablished(long epoch) {
         return established.containsKey(epoch);
     }

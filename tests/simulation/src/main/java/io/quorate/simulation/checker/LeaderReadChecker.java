@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /// A follower may commit before its leader, whose reads must not miss that txn. I-LEADER-READ.
+/// That ends with the next epoch, which may commit further proposals of this leader.
 final class LeaderReadChecker {
     private record Key(ServerId server, ConnectionId connection, int xid) {}
 
@@ -19,7 +20,7 @@ final class LeaderReadChecker {
 
     private final Map<Key, Read> reads = new HashMap<>();
 
-    void onEvent(TrackedServer server, Event event, TxnHistory committed) {
+    void onEvent(TrackedServer server, Event event, TxnHistory committed, EpochChecker epochs) {
         if (!(event instanceof Event.ClientRequest received)) {
             return;
         }
@@ -28,7 +29,8 @@ final class LeaderReadChecker {
         if (received.request() instanceof Request.Watchable read
                 && server.isEstablished()
                 && !server.appliesAhead
-                && server.epoch() == committed.epoch()) {
+                && server.epoch() == committed.epoch()
+                && !epochs.hasEstablishedAfter(server.epoch())) {
             reads.put(key, new Read(String.valueOf(read.path()), committed));
         }
     }

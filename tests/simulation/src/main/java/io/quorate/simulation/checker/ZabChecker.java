@@ -192,7 +192,7 @@ public final class ZabChecker implements SimulationListener {
             staleness.ticked(server, nowNanos);
         }
         messages.onEvent(server, event);
-        leaderReads.onEvent(server, event, commits.last());
+        leaderReads.onEvent(server, event, commits.last(), epochs);
         boolean isNewLeader = false;
         for (Effect effect : effects) {
             if (effect instanceof Effect.StateChanged(ServerState state, String detail)

@@ -114,8 +114,12 @@ public final class DataLoss {
         if (kind == Damage.CUT_SHORT && looksLikeZooKeepersEpoch(machine, before, after)) {
             return true;
         }
-        if (!DataFiles.isLog(file) || after.tree().zxid().equals(before.tree().zxid())) {
+        if (after.tree().zxid().equals(before.tree().zxid())) {
             return false;
+        }
+        if (!DataFiles.isLog(file)) {
+            // A snapshot that looks unfinished may have covered a log that looks torn.
+            return kind != Damage.FLIPPED_BIT && machine.diskState().wasEverDamaged();
         }
         return kind != Damage.FLIPPED_BIT
                 || !machine.diskState().isIntact()

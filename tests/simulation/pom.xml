@@ -87,7 +87,21 @@
     <profile>
       <id>long</id>
       <properties>
-        <tests.jvm>-XX:+UseParallelGC -Xms2g -Xmn1g -XX:+UseCompactObjectHeaders -Dtests.long=true</tests.jvm>
+        <tests.jit/>
+        <tests.jvm>-XX:+UseParallelGC -Xms2g -Xmn1g -XX:+UseCompactObjectHeaders ${tests.jit} -Dtests.long=true</tests.jvm>
+      </properties>
+    </profile>
+    <!-- Each mutation discards compiled code, so compiling must be cheap. -->
+    <profile>
+      <id>mutations</id>
+      <activation>
+        <property>
+          <name>tests.part</name>
+          <value>mutations</value>
+        </property>
+      </activation>
+      <properties>
+        <tests.jit>${jit.frugal}</tests.jit>
       </properties>
     </profile>
     <!-- Only for `tests/simulation/fuzz`. The tests do not need Jazzer, which is large and native. -->

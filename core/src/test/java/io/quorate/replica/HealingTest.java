@@ -62,6 +62,30 @@ final class HealingTest {
         ensemble = new LockstepEnsemble(TestConfigs.withObservers(3, 1));
         ensemble.guards = HEALING;
         ensemble.start(4);
+
+        joinAfterAFailedAttempt();
+
+        assertThat(birthAt(4)).isEqualTo(birthAt(3));
+    }
+
+    /// The leader cannot notify a server that is not a member yet.
+    @Test
+    void aJoiningServerDoesNotTakeTheBirthOfAFailedAttempt() {
+        ensemble = new LockstepEnsemble(3);
+        ensemble.guards = HEALING;
+        ensemble.start(4, TestConfigs.withObservers(3, 1));
+        ensemble.settle();
+
+        joinAfterAFailedAttempt();
+
+        assertThat(birthAt(4)).isIn(0L, birthAt(3));
+    }
+
+    private long birthAt(long server) {
+        return ensemble.server(server).disk.roster.birthMillis();
+    }
+
+    private void joinAfterAFailedAttempt() {
         Vote forThree = new Vote(new ServerId(3), Zxid.ZERO, 1, 0);
         PeerReport firstAttempt = new PeerReport(false, 0, 1, 0, 0, List.of());
         for (long voter : List.of(2L, 3L)) {
@@ -75,9 +99,6 @@ final class HealingTest {
         ensemble.start(1, 2, 3);
         ensemble.passUntil(ensemble::allServe);
         write(4, "/kept");
-
-        assertThat(ensemble.server(4).disk.roster.birthMillis())
-                .isEqualTo(ensemble.server(3).disk.roster.birthMillis());
     }
 
     @ParameterizedTest

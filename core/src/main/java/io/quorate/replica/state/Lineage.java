@@ -5,6 +5,7 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.ServerState;
+import io.quorate.protocol.peer.Vote;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -19,8 +20,11 @@ final class Lineage {
     private final Members members;
     private final ReplicaClock clock;
     private final Outbox outbox;
+
+    private record LeaderBirth(long millis, Vote vote) {}
+
     /// The births that members have reported as leaders.
-    private final Map<ServerId, Long> leaderBirths = new TreeMap<>();
+    private final Map<ServerId, LeaderBirth> leaderBirths = new TreeMap<>();
 
     private boolean isLeading;
     private long warnedOfBirth;
@@ -58,15 +62,20 @@ final class Lineage {
 
     void onNotification(ServerId member, ElectionNotification notification) {
         if (notification.state() == ServerState.LEADING && notification.report().birthMillis() != 0) {
-            leaderBirths.put(member, notification.report().birthMillis());
+            leaderBirths.put(member, new LeaderBirth(notification.report().birthMillis(), notification.vote()));
         } else {
             leaderBirths.remove(member);
         }
     }
 
-    /// This server has the history of `leader`.
+    /// This server has the history of `leader`. A report from before both the first txn and this epoch may be of an
+    /// attempt that has failed.
     void adoptBirthOf(ServerId leader) {
-        members.setBirthMillis(leaderBirths.getOrDefault(leader, members.birthMillis()));
+        LeaderBirth birth = leaderBirths.get(leader);
+        if (birth != null
+                && (birth.vote().zxid().isAfter(Zxid.ZERO) || birth.vote().peerEpoch() == history.currentEpoch())) {
+            members.setBirthMillis(birth.millis());
+        }
     }
 
     /// Whether this server's history was begun by mistake a moment ago, as the sender is a survivor of the true one.

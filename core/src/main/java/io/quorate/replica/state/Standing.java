@@ -179,10 +179,6 @@ public final class Standing {
             onJoining();
         }
         publish();
-        if (leading && history.currentEpoch() == 0) {
-            // An observer that is still dialing this server knows only the birth of its earlier attempt.
-            election.announceStateToObservers();
-        }
     }
 
     /// Learns from another server's report.
@@ -310,11 +306,17 @@ public final class Standing {
         }
         enroll();
         ServerId leader = election.leader();
-        if (leader != null && knowsItsLeader()) {
-            lineage.adoptBirthOf(leader);
-        }
         if (leader != null) {
             rollbacks.onSynchronized(leader);
+        }
+        adoptLeadersBirth();
+    }
+
+    /// Call again at UPTODATE: a first leader reports its final birth only when it has established its epoch.
+    public void adoptLeadersBirth() {
+        ServerId leader = election.leader();
+        if (leader != null && knowsItsLeader()) {
+            lineage.adoptBirthOf(leader);
         }
         publish();
     }

@@ -26,6 +26,10 @@ public final class Serving extends Established {
         context.markSynchronized();
         context.clearSnapshotRequest();
         context.election().adoptEpoch(epoch);
+        if (context.election().vote().zxid().equals(Zxid.ZERO)) {
+            // The birth of the history is final only now.
+            context.election().announceStateToObservers();
+        }
         broadcast.start(epoch);
         heartbeats.start();
         context.outbox().emit(new Effect.StateChanged(ServerState.LEADING, "leading - broadcast"));

@@ -183,7 +183,9 @@ public final class DataLoss {
                 || world.setting().membership().reconfigurable()
                 || world.recoveredEpoch() > 0
                 || !world.machines().stream().allMatch(any -> any.diskState().isIntact())
-                || !isTolerated(machine)) {
+                || !isTolerated(machine)
+                // A server that has caught up may have stopped before it recorded that.
+                || world.machines().stream().anyMatch(DataLoss::isWithoutData)) {
             return;
         }
         Recovered old = machine.reloadFrom(copy.copy());

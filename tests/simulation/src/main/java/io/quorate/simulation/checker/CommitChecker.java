@@ -168,14 +168,18 @@ final class CommitChecker {
 
     /// A leader without learners may commit, tell its clients and step down in one step.
     void onSentByFormerLeader(TrackedServer server, ServerMessage message, ProposalChecker proposals) {
-        Zxid zxid = switch (message) {
+        Zxid zxid = zxidOf(message);
+        if (zxid.value() > 0) {
+            commit(server, proposals.require(zxid, "tells a client of", server));
+        }
+    }
+
+    static Zxid zxidOf(ServerMessage message) {
+        return switch (message) {
             case ServerMessage.Handshake _ -> Zxid.ZERO;
             case ServerMessage.Reply reply -> reply.zxid();
             case ServerMessage.Notification notification -> notification.zxid();
         };
-        if (zxid.value() > 0) {
-            commit(server, proposals.require(zxid, "tells a client of", server));
-        }
     }
 
     private void checkExposed(TrackedServer server, Zxid zxid, String where, ProposalChecker proposals) {

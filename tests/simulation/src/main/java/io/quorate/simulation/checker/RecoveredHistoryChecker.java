@@ -159,6 +159,13 @@ public final class RecoveredHistoryChecker implements SimulationListener {
         }
         if (roles.now(server.id()).broadcasting()) {
             commit(server, tree.zxid());
+        } else if (roles.before(server.id()).isLeading()) {
+            // It may have committed txns and stepped down in this step. Its tree now has uncommitted ones too.
+            for (Effect effect : effects) {
+                if (effect instanceof Effect.SendToClient(var _, var message) && isNew(CommitChecker.zxidOf(message))) {
+                    commit(server, CommitChecker.zxidOf(message));
+                }
+            }
         }
         if (roles.hasEnteredBroadcast(server.id()) && roles.now(server.id()).isLeading()) {
             checkOneLeader(server);

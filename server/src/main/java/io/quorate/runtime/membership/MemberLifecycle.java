@@ -102,15 +102,21 @@ public final class MemberLifecycle {
     /// Returns whether the server may stop now.
     private boolean prepareToStop(Status now) {
         boolean isOverdue = server.nowNanos() - lastDecisionNanos >= patienceNanos;
-        if (!now.config().isVoter(self)) {
+        boolean isVoter = now.config().isVoter(self);
+        if (!isVoter && (isOverdue || !temporaryVoters.mayStillJoin())) {
             return isOverdue || leaveAsObserver(now);
         }
-        if (!now.serving() || now.inSync().isEmpty()) {
+        if (!now.serving() || (isVoter && now.inSync().isEmpty())) {
             List<ServerId> reachable = new ArrayList<>(server.connectedPeers());
             reachable.addAll(now.inSync());
             reachable.add(self);
             // An election may be running. If none can succeed, there is no quorum to keep.
             return isOverdue || !(now.serving() || now.config().isQuorum(reachable));
+        }
+        if (!isVoter) {
+            // The others would count on a new voter that stops without being in the queue.
+            settleJoin();
+            return false;
         }
         try {
             return takeTurn(now);
@@ -120,6 +126,14 @@ public final class MemberLifecycle {
             StopVerdict.Answer answer =
                     StopVerdict.of(now.config(), now.inSync(), self).answer();
             return isOverdue && (!settings.stopKeepsQuorum() || answer != StopVerdict.Answer.NO);
+        }
+    }
+
+    private void settleJoin() {
+        try {
+            temporaryVoters.settleJoin();
+        } catch (IOException e) {
+            onFailure(e);
         }
     }
 

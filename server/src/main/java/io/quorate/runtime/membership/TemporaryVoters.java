@@ -1,5 +1,6 @@
 package io.quorate.runtime.membership;
 
+import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.ServerState;
@@ -31,6 +32,8 @@ final class TemporaryVoters {
     /// When this server, as the leader, first saw each of them out of sync.
     private final Map<ServerId, Long> absentSinceNanos = new HashMap<>();
 
+    private boolean mayStillJoin;
+
     TemporaryVoters(LocalServer server, ServerId self, SelfManagement settings, long initMillis) {
         this.server = server;
         this.self = self;
@@ -51,12 +54,25 @@ final class TemporaryVoters {
             return;
         }
         String line = "server." + self + "=" + settings.advertised(own).specification();
+        mayStillJoin = joins && own.votes();
         server.send(new Request.Reconfig(line, null, null, now.config().version()));
+        mayStillJoin = false;
         if (joins) {
             LOG.info("Joined the ensemble as {}", own.votes() ? "a voter" : "an observer");
         } else {
             LOG.info("Published the host {} for clients", settings.advertisedHost());
         }
+    }
+
+    /// Whether the last request to become a voter has failed, so that it may still be committed.
+    boolean mayStillJoin() {
+        return mayStillJoin;
+    }
+
+    /// Returns when the server's status shows whether it has joined.
+    void settleJoin() throws IOException {
+        server.send(new Request.PathOnly(OpCode.SYNC, "/"));
+        mayStillJoin = false;
     }
 
     void leave(Status now) throws IOException {

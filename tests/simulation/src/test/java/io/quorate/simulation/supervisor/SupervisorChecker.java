@@ -35,7 +35,8 @@ final class SupervisorChecker {
     /// When each server was last in sync for so long that every leader must have seen it.
     private final Map<ServerId, Long> lastPresentMillis = new HashMap<>();
 
-    /// The servers that were asked to stop, and have not worked in a new process since.
+    /// The servers that were asked to stop, and have not settled in a new process since. Until then, the former
+    /// process's request to leave may still be committed.
     private final Set<ServerId> asked = new HashSet<>();
 
     /// The servers that have stopped while a quorum depended on that being safe.
@@ -68,23 +69,24 @@ final class SupervisorChecker {
         }
     }
 
+    void onAskedToStop(ServerId server) {
+        asked.add(server);
+    }
+
     private void observe() {
         for (ServerId server : SupervisorRun.SERVERS) {
             SupervisedProcess process = processes.get(server);
-            if (process != null && process.isAskedToStop()) {
-                asked.add(server);
-            }
             if (process == null || !process.isWorking()) {
                 lastIdleMillis.put(server, nowMillis());
                 continue;
             }
             lastWorkedMillis.put(server, nowMillis());
             spared.remove(server);
-            if (!process.isAskedToStop()) {
-                asked.remove(server);
-            }
             if (nowMillis() - lastIdleMillis.getOrDefault(server, 0L) > SETTLE_MILLIS) {
                 settled.add(process);
+                if (!process.isAskedToStop()) {
+                    asked.remove(server);
+                }
                 if (process.status().inSync().contains(server)) {
                     lastPresentMillis.put(server, nowMillis());
                 }

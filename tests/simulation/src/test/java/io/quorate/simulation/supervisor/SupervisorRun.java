@@ -282,6 +282,7 @@ public final class SupervisorRun implements Run {
         if (process != null && !process.isAskedToStop()) {
             note(server, "gets TERM");
             askedAtMillis.put(process, nowMillis());
+            checker.onAskedToStop(server);
             process.askToStop();
         }
     }

@@ -24,6 +24,13 @@ final class SupervisorRunsTest {
         new SeedSearch<>(SupervisorRun::of, SupervisorRun::journal).cover(seeds, 8, situations);
     }
 
+    /// The leader pauses before it answers, and the next epoch commits the request.
+    @Test
+    @Tag("long")
+    void aServerThatGetsTermWhileItJoinsKeepsTheQuorum() throws InterruptedException {
+        new SeedSearch<>(SupervisorRun::of, SupervisorRun::journal).pass(484, 1);
+    }
+
     @Test
     @Tag("long")
     void aSeedDecidesEverything() {

@@ -42,15 +42,18 @@ final class RequestTracker implements SimulationListener {
             if (session != null && request.op().kind() == OpCode.Kind.WRITE) {
                 received.put(new WriteId(session, xid), request);
             }
-            recordTxnOf(request, xid, effects);
+            recordTxnOf(request, session, xid, effects);
         } else if (event instanceof Event.FromLearner(var _, PeerMessage.Forward forward)) {
-            recordTxnOf(forward.request(), forward.cxid(), effects);
+            recordTxnOf(forward.request(), forward.session(), forward.cxid(), effects);
         }
     }
 
-    private void recordTxnOf(Request request, int cxid, List<Effect> effects) {
+    /// The same step may propose the waiting writes of other sessions.
+    private void recordTxnOf(Request request, @Nullable SessionId session, int cxid, List<Effect> effects) {
         for (Effect effect : effects) {
-            if (effect instanceof Effect.Append(LoggedTxn txn) && txn.header().cxid() == cxid) {
+            if (effect instanceof Effect.Append(LoggedTxn txn)
+                    && txn.header().cxid() == cxid
+                    && (session == null || txn.header().session().equals(session))) {
                 byZxid.put(txn.zxid(), request);
                 return;
             }

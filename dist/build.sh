@@ -51,11 +51,14 @@ can_install_java() {
 
 # install_java RELEASE jre|jdk. A Debian release has one or two Javas; conda-forge has the others.
 install_java() {
+  local home=/opt/conda-openjdk-$1/lib/jvm authorities=/etc/ssl/certs/java/cacerts
   if command -v apt-get >/dev/null 2>&1 && apt_install "openjdk-$1-$2-headless" 2>/dev/null; then return 0; fi
   command -v micromamba >/dev/null 2>&1 &&
     as_root "$(command -v micromamba)" create -q -y -p "/opt/conda-openjdk-$1" -c conda-forge "openjdk=$1" >/dev/null &&
     as_root mkdir -p /usr/lib/jvm &&
-    as_root ln -sfn "/opt/conda-openjdk-$1/lib/jvm" "/usr/lib/jvm/conda-openjdk-$1"
+    as_root ln -sfn "$home" "/usr/lib/jvm/conda-openjdk-$1" || return
+  # Trust the machine's authorities, as Debian's Java does. Otherwise Maven cannot download through a company's proxy.
+  [ ! -f "$authorities" ] || as_root ln -sf "$authorities" "$home/lib/security/cacerts"
 }
 
 need_jdk() {

@@ -24,6 +24,10 @@ import org.junit.jupiter.api.Test;
 final class SmallHeapsTest extends OnTestbed {
     private static final byte[] VALUE = new byte[60_000];
 
+    /// On a busy machine, collecting such a heap can take longer than the default. The leader would be replaced, and
+    /// would disconnect the writer while it loads its tree again.
+    private static final Map<String, String> SETTINGS = Map.of("leaderTimeoutMillis", "8000");
+
     private static void write(Member member, String parent, int megabytes) throws Exception {
         try (StockClient client = StockClient.connect(member)) {
             client.create(parent);
@@ -35,7 +39,7 @@ final class SmallHeapsTest extends OnTestbed {
 
     @Test
     void migrateRefusesAndServersThatAreReplacedByHandStillGrow() throws Exception {
-        Ensemble ensemble = testbed.ensemble(List.of(APACHE, APACHE, APACHE), Map.of());
+        Ensemble ensemble = testbed.ensemble(List.of(APACHE, APACHE, APACHE), SETTINGS);
         ensemble.members().forEach(member -> member.setEnvironment("_JAVA_OPTIONS", "-Xmx256m"));
         ensemble.start();
         write(ensemble.leader(), "/old", 114);
@@ -69,7 +73,7 @@ final class SmallHeapsTest extends OnTestbed {
     @Test
     void aSmallObserverStopsServingWhileTheEnsembleGrows() throws Exception {
         Ensemble ensemble =
-                testbed.ensemble(new Ensemble.Plan(Collections.nCopies(4, QUORATE), 4, Set.of(4)), Map.of());
+                testbed.ensemble(new Ensemble.Plan(Collections.nCopies(4, QUORATE), 4, Set.of(4)), SETTINGS);
         ensemble.members().forEach(member -> member.setEnvironment("ZK_SERVER_HEAP", member.id() == 4 ? "64" : "512"));
         ensemble.start();
         Member observer = ensemble.member(4);

@@ -177,6 +177,11 @@ client_address() {
     else
       echo "Client port not found in static config file. Looking in dynamic config file."
       dynamic=$(setting dynamicConfigFile "$rewritten")
+      # The list lacks a new server until a reconfig adds it. Its line is in the original zoo.cfg.
+      if [ -n "$dynamic" ] && [ -z "$(setting "server.$myid" "$dynamic")" ]; then
+        dynamic=$ZOOCFG
+        [ "$rewritten" != "$ZOOCFG" ] || dynamic=$ZOOCFG.bak
+      fi
       if [ -n "$dynamic" ] && found=$(of_member_line "$myid" "$dynamic"); then
         ADDRESS=${found% *} PORT=${found##* }
       else

@@ -121,7 +121,7 @@ public final class ConfigReader {
         ServiceSettings service = new ServiceSection(values).read(section.isEnsemble());
         ServerId id = self == null ? MyId.read(dataDir) : self;
         SelfManagement selfManagement = SelfManagement.read(values, entries, id);
-        section = section.including(selfManagement.temporary());
+        section = section.including(id, selfManagement.temporary() != null, entries);
         Member own = selfManagement.bound(section.own(id));
         ClientAddress secure = ClientAddress.readSecure(values, port("secureClientPort"), own);
         Clients clients = clients(ClientAddress.read(values, port("clientPort"), own), secure, service);

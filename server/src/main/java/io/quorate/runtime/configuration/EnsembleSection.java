@@ -43,23 +43,29 @@ record EnsembleSection(
         return section;
     }
 
-    /// A temporary voter that has left is missing from its own files. It starts as an observer, so that it has its
-    /// ports but no vote, and without a version, so that it adopts the ensemble's configuration and passes on none.
-    EnsembleSection including(@Nullable Member temporary) {
-        if (temporary == null || ensemble.member(temporary.server()) != null) {
+    /// A server is missing from its own files if it is a temporary voter that has left, or is new and has not been
+    /// added yet. It starts as an observer, so that it has its ports but no vote, and without a version, so that it
+    /// adopts the ensemble's configuration and passes on none.
+    ///
+    /// @param entries of the static file, which lists a new server as an observer
+    EnsembleSection including(@Nullable ServerId self, boolean temporary, Map<String, String> entries)
+            throws InvalidConfigException {
+        if (self == null || ensemble.member(self) != null) {
+            return this;
+        }
+        Member own = DynamicFiles.listed(entries).member(self);
+        if (own == null || (own.votes() && !temporary)) {
             return this;
         }
         SortedMap<ServerId, Member> members = new TreeMap<>(ensemble.members());
         members.put(
-                temporary.server(),
+                self,
                 new Member(
-                        temporary.server(),
-                        temporary.addresses(),
-                        Member.Role.OBSERVER,
-                        temporary.clientAddress(),
-                        temporary.secureClientAddress()));
+                        self, own.addresses(), Member.Role.OBSERVER, own.clientAddress(), own.secureClientAddress()));
         EnsembleConfig joining = new EnsembleConfig(members, ensemble.groups(), 0);
-        return new EnsembleSection(values, joining, lastSeen, ensembleOfOneAllowed, rewritten);
+        var section = new EnsembleSection(values, joining, lastSeen, ensembleOfOneAllowed, rewritten);
+        // One voter without a version would make this server a standalone one.
+        return section.isEnsemble() ? section : this;
     }
 
     boolean isEnsemble() {
@@ -209,8 +215,12 @@ record EnsembleSection(
         if (!ensemble.members().containsKey(self)) {
             String known =
                     ensemble.members().keySet().stream().map(ServerId::toString).collect(Collectors.joining(", "));
+            String advice = ensemble.version() == 0
+                    ? ""
+                    : ". To join, list these and server." + self
+                            + " as an observer in zoo.cfg, without dynamicConfigFile";
             throw new InvalidConfigException("This server is " + self + " according to " + dataDir.resolve("myid")
-                    + ", but the configuration lists only " + known);
+                    + ", but the configuration lists only " + known + advice);
         }
         if (self.value() > MAX_SAFE_ID) {
             values.warn("myid is " + self + ": with ids above 255, session ids of different servers can collide.");

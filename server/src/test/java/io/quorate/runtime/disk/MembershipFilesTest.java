@@ -1,6 +1,7 @@
 package io.quorate.runtime.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.model.ServerId;
 import io.quorate.runtime.configuration.ConfigReader;
@@ -184,6 +185,40 @@ class MembershipFilesTest {
         assertThat(read().membership().configurations()).isEqualTo(new Configurations(current, next));
         assertThat(Files.readString(file)).isEqualTo(before);
         assertThat(directory.toFile().list()).containsExactlyInAnyOrder("zoo.cfg", "myid", "elsewhere");
+    }
+
+    @Test
+    void aNewServerStartsAgainBeforeItIsAdded() throws Exception {
+        saveElsewhereWithout(3);
+
+        EnsembleConfig joining = read().membership().ensemble();
+        assertThat(joining.voterIds()).containsExactlyInAnyOrder(new ServerId(1), new ServerId(2));
+        assertThat(joining.version()).isZero();
+        assertThat(read().clients().port()).isEqualTo(2183);
+    }
+
+    @Test
+    void aRemovedVoterSaysHowItCanReturn() throws Exception {
+        saveElsewhereWithout(2);
+
+        assertThatThrownBy(this::read).hasMessageContainingAll("lists only 1, 3", "server.2 as an observer in zoo.cfg");
+    }
+
+    @Test
+    void aNewServerOfARecoveredEnsembleDoesNotStartStandalone() throws Exception {
+        saveElsewhereWithout(3);
+        commit("server.1=a:1:2\nserver.2=b:1:2:observer\nversion=6");
+
+        assertThatThrownBy(this::read).hasMessageContaining("lists only 1, 2");
+    }
+
+    /// Server `id` saves a list in its `reconfigDirectory` that has only the others, as voters.
+    private void saveElsewhereWithout(int id) throws Exception {
+        Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
+        Files.writeString(directory.resolve("myid"), Integer.toString(id));
+        Files.writeString(file, Files.readString(file).replace("clientPort=2181", "reconfigDirectory=" + elsewhere));
+        files = new MembershipFiles(new RealDisk(), new ServerId(id), elsewhere.resolve("zoo.cfg"));
+        commit(MEMBERS.replaceAll("server." + id + ".*\n", "").replace("observer", "participant") + "version=5");
     }
 
     private void commit(String members) throws Exception {

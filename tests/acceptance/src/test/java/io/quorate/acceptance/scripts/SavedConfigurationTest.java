@@ -12,6 +12,7 @@ import io.quorate.harness.Ports;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -90,5 +91,26 @@ final class SavedConfigurationTest extends OnTestbed {
         Files.writeString(testbed.directory().resolve("myid"), "\ufeff12\r\n", UTF_16LE);
         assertThat(run("zkServer.sh", "status").out())
                 .contains("Client port found: " + port + ". Client address: 127.0.0.1.");
+    }
+
+    /// A new server saves the ensemble's list, which lacks it until a `reconfig` adds it.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void statusFindsThePortOfAServerThatIsNotAMemberYet(boolean reconfigDirectory) throws IOException {
+        Path here = testbed.directory();
+        int port = Ports.reserve();
+        String original = "dataDir=.\nserver.4=a:1:2:observer;127.0.0.1:" + port + "\n";
+        String rewritten = "dataDir=.\ndynamicConfigFile=members\n";
+        Files.writeString(here.resolve("myid"), "4");
+        Files.writeString(here.resolve("members"), "server.1=b:1:2;3\n");
+        if (reconfigDirectory) {
+            save(original + "reconfigDirectory=other\n", UTF_8);
+            Files.writeString(Files.createDirectory(here.resolve("other")).resolve("zoo.cfg"), rewritten);
+        } else {
+            save(rewritten, UTF_8);
+            Files.writeString(here.resolve("zoo.cfg.bak"), original);
+        }
+
+        assertThat(run("zkServer.sh", "status").out()).contains("Client port found: " + port + ".");
     }
 }

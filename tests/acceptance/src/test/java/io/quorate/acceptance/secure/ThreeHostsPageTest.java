@@ -95,11 +95,12 @@ final class ThreeHostsPageTest extends OnTestbed {
         return typed(host(id), block).run().succeeded();
     }
 
-    private void start(int id) throws IOException {
+    private Process start(int id) throws IOException {
         Process server = testbed.script("zkServer.sh", "start-foreground")
                 .with("ZOOCFGDIR", host(id).resolve("etc").toString())
                 .startWithLog(host(id).resolve("server.log"));
         AutoCloseable _ = testbed.closing(() -> server.destroyForcibly().waitFor());
+        return server;
     }
 
     private void awaitServing(int id) {
@@ -125,7 +126,7 @@ final class ThreeHostsPageTest extends OnTestbed {
         String installation = blocks.remove();
         for (int id : FIRST_HOSTS) {
             String _ = on(id, installation);
-            start(id);
+            Process _ = start(id);
         }
         FIRST_HOSTS.forEach(this::awaitServing);
         check();
@@ -146,7 +147,11 @@ final class ThreeHostsPageTest extends OnTestbed {
 
         String _ = asOperator(blocks.remove());
         String _ = on(4, installation);
-        start(4);
+        Process joining = start(4);
+        awaitServing(4);
+        // By now it has saved the ensemble's list, in which it is missing.
+        joining.destroyForcibly().waitFor();
+        Process _ = start(4);
         awaitServing(4);
         String _ = asOperator(blocks.remove());
         String _ = asOperator(blocks.remove());

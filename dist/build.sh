@@ -57,6 +57,8 @@ install_java() {
     as_root "$(command -v micromamba)" create -q -y -p "/opt/conda-openjdk-$1" -c conda-forge "openjdk=$1" >/dev/null &&
     as_root mkdir -p /usr/lib/jvm &&
     as_root ln -sfn "$home" "/usr/lib/jvm/conda-openjdk-$1" || return
+  # Scripts and tests recognize a Java by this file, which conda-forge's Java 11 lacks.
+  [ -f "$home/release" ] || echo "JAVA_VERSION=\"$1\"" | as_root tee "$home/release" >/dev/null
   # Trust the machine's authorities, as Debian's Java does. Otherwise Maven cannot download through a company's proxy.
   [ ! -f "$authorities" ] || as_root ln -sf "$authorities" "$home/lib/security/cacerts"
 }

@@ -39,10 +39,12 @@ final class OlderJavaTest {
         this.folder = folder;
     }
 
-    /// Without a Java 11, this Java runs the same classes.
+    /// Without a Java 11, this Java runs the same classes, except in the long check.
     @Test
     void theClassesForJava11Work() throws Exception {
-        assertThat(runApplication(Programs.installedJava(11).orElse(JDK), 11)).contains("Stat extends Object");
+        Optional<Path> home = Programs.installedJava(11);
+        assumeTrue(home.isPresent() || !Boolean.getBoolean("tests.long"), () -> "No Java 11 in " + JDK.getParent());
+        assertThat(runApplication(home.orElse(JDK), 11)).contains("Stat extends Object");
     }
 
     @ParameterizedTest

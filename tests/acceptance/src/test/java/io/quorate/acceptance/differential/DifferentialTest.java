@@ -49,6 +49,10 @@ class DifferentialTest extends OnTestbed {
     private void compare(ServerProfile profile, long first, int usual) throws Exception {
         int count = profile.scripts(usual);
         try (var pair = new ServerPair(testbed, profile)) {
+            if (profile == ServerProfile.EXTENDED) {
+                compare(ScriptGenerator.reuseOfQuota(), pair);
+                assertThat(intended).containsKey(IntendedDifference.QUOTA_WITHIN_A_MULTI);
+            }
             for (long seed = first; seed < first + count && failures.size() < MAX_FAILURES; seed++) {
                 compare(ScriptGenerator.script(seed, profile), pair);
             }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /// Makes a script from a seed.
 final class ScriptGenerator {
@@ -36,11 +37,27 @@ final class ScriptGenerator {
         return new ScriptGenerator(seed, profile).compose(seed);
     }
 
+    /// A multi frees quota and uses it again. Thousands of random scripts may never do that.
+    static Script reuseOfQuota() {
+        Stream<Request> all = Stream.of(
+                create("/d", ""),
+                create("/d/a", ""),
+                create("/zookeeper/quota/d", ""),
+                create("/zookeeper/quota/d/zookeeper_limits", "count=-1,bytes=-1=;byteHardLimit=-1;countHardLimit=2"),
+                create("/zookeeper/quota/d/zookeeper_stats", "count=0,bytes=0"),
+                new Request.Multi(OpCode.MULTI, List.of(new Request.Delete("/d/a", -1), create("/d/b", ""))));
+        return new Script(0, all.map(request -> ask(0, request)).toList());
+    }
+
+    private static Request create(String path, String data) {
+        return new Request.Create(OpCode.CREATE, path, data.getBytes(UTF_8), List.copyOf(Acl.OPEN), 0, 0);
+    }
+
     private Script compose(long seed) {
         List<Step> steps = new ArrayList<>();
         if (!arguments.oneIn(10)) {
             for (String path : List.of("/d", "/d/a")) {
-                steps.add(ask(0, new Request.Create(OpCode.CREATE, path, new byte[0], List.copyOf(Acl.OPEN), 0, 0)));
+                steps.add(ask(0, create(path, "")));
             }
         }
         if (profile == ServerProfile.EXTENDED) {

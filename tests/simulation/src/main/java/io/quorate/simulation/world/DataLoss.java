@@ -182,10 +182,8 @@ public final class DataLoss {
                 || !isOnlyHealingServers()
                 || world.setting().membership().reconfigurable()
                 || world.recoveredEpoch() > 0
-                || !world.machines().stream().allMatch(any -> any.diskState().isIntact())
-                || !isTolerated(machine)
-                // A server that has caught up may have stopped before it recorded that.
-                || world.machines().stream().anyMatch(DataLoss::isWithoutData)) {
+                || !world.machines().stream().allMatch(DataLoss::wouldStartAsVoter)
+                || !isTolerated(machine)) {
             return;
         }
         Recovered old = machine.reloadFrom(copy.copy());
@@ -264,13 +262,11 @@ public final class DataLoss {
             return false;
         }
         if (isOnlyHealingServers()) {
-            return isQuorumEverywhere(
-                    ids(other -> other != victim && other.diskState().isIntact()));
+            return isQuorumEverywhere(ids(other -> other != victim && wouldStartAsVoter(other)));
         }
         // ZooKeeper's guarantee: one server at a time, which does not find a deposed leader.
         return world.machines().stream()
-                        .allMatch(
-                                other -> other == victim || (other.diskState().isIntact() && !isDeposed(other, victim)))
+                        .allMatch(other -> other == victim || (wouldStartAsVoter(other) && !isDeposed(other, victim)))
                 && isQuorumEverywhere(othersThan(victim));
     }
 
@@ -308,6 +304,11 @@ public final class DataLoss {
                         "server %s is damaged and still waits, although only %s have data", machine.id(), withData);
             }
         }
+    }
+
+    /// A server that has caught up may have stopped before it removed its marker.
+    private static boolean wouldStartAsVoter(Machine machine) {
+        return machine.diskState().isIntact() && !isWithoutData(machine);
     }
 
     private static boolean isWithoutData(Machine machine) {

@@ -1,6 +1,7 @@
 package io.quorate.test.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import java.io.File;
 import java.net.URL;
@@ -58,6 +59,7 @@ final class CuratorRecipesTest {
             List<Future<String>> runs = classes.stream()
                     .map(name -> threads.submit(() -> Programs.java(folder, ChangedImports.class, name)))
                     .toList();
+            assertAll(runs.stream().map(run -> run::get));
             int passed = 0;
             for (Future<String> run : runs) {
                 Matcher count = Pattern.compile("(\\d+) passed in").matcher(run.get());

@@ -51,6 +51,7 @@ run_tests() {
   # Other sources get other seeds, and the same sources the same.
   step tests maven -T 2 --fail-at-end -Plong -Dquick -pl "$modules" -am "-Dsurefire.includesFile=$root/$logs/tests.txt" \
     "-Dtests.part=${1%-[0-9]*}" "-Dtests.shard=$2" "-Dtests.firstSeed=${CHECK_FIRST_SEED:-$((0x${3:0:6} * 100000))}" verify
+  grep -a '^Repeated: ' "$logs/tests.log" || true
   check_skips
 }
 

@@ -4,13 +4,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.platform.engine.FilterResult;
+import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
-import org.junit.platform.launcher.PostDiscoveryFilter;
+import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /// Runs a test class of Curator's as if its imports had been changed to ours: the names are replaced in its bytecode,
 /// which is simple as both packages have names of the same length.
@@ -18,9 +21,11 @@ final class ChangedImports extends ClassLoader {
     private static final Pattern REPLACED = Pattern.compile(
             "org/apache/curator/test/(TestingServer|TestingCluster|TestingZooKeeperServer|InstanceSpec)");
 
-    /// It assumes that a new thread runs before the server has answered. If that thread is late, it fails on ZooKeeper
-    /// too.
-    private static final String HAS_A_RACE = "testResettingOfLeadershipAfterConcurrentLeadershipChange()";
+    /// As in Curator's own build. Some tests have races, also on ZooKeeper: they fail if a thread starts late.
+    private static final int MAX_RUNS = 3;
+
+    /// Begins a line for each repeat. The long check prints these lines.
+    static final String REPEATED = "Repeated: ";
 
     private ChangedImports() {}
 
@@ -28,17 +33,30 @@ final class ChangedImports extends ClassLoader {
     static void main(String[] arguments) throws ClassNotFoundException {
         var loader = new ChangedImports();
         Thread.currentThread().setContextClassLoader(loader);
-        PostDiscoveryFilter reliable = test -> FilterResult.includedIf(!HAS_A_RACE.equals(test.getDisplayName()));
+        TestExecutionSummary summary = run(List.of(DiscoverySelectors.selectClass(loader.loadClass(arguments[0]))));
+        long passed = summary.getTestsSucceededCount();
+        for (int runs = 1; runs < MAX_RUNS && summary.getTotalFailureCount() > 0; runs++) {
+            List<DiscoverySelector> failed = new ArrayList<>();
+            for (TestExecutionSummary.Failure failure : summary.getFailures()) {
+                TestIdentifier test = failure.getTestIdentifier();
+                System.out.println(REPEATED + test.getDisplayName() + ", after " + failure.getException());
+                failed.add(DiscoverySelectors.selectUniqueId(test.getUniqueId()));
+            }
+            summary = run(failed);
+            passed += summary.getTestsSucceededCount();
+        }
+        summary.printFailuresTo(new PrintWriter(System.out, true, StandardCharsets.UTF_8), 12);
+        System.out.println(passed + " passed in " + arguments[0]);
+        System.exit(summary.getTotalFailureCount() == 0 ? 0 : 1);
+    }
+
+    private static TestExecutionSummary run(List<DiscoverySelector> tests) {
         var request = LauncherDiscoveryRequestBuilder.request()
-                .selectors(DiscoverySelectors.selectClass(loader.loadClass(arguments[0])))
-                .filters(reliable)
+                .selectors(tests)
                 .configurationParameter("junit.jupiter.execution.timeout.default", "3m");
         var results = new SummaryGeneratingListener();
         LauncherFactory.create().execute(request.build(), results);
-        var summary = results.getSummary();
-        summary.printFailuresTo(new PrintWriter(System.out, true, StandardCharsets.UTF_8), 12);
-        System.out.println(summary.getTestsSucceededCount() + " passed in " + arguments[0]);
-        System.exit(summary.getTotalFailureCount() == 0 ? 0 : 1);
+        return results.getSummary();
     }
 
     @Override

@@ -32,7 +32,9 @@ final class CuratorRecipesTest {
 
     @Test
     void someThatDependLittleOnTiming(@TempDir Path folder) throws Exception {
-        assertThat(passed(List.of(RECIPES + "locks.TestLockACLs"), folder)).isGreaterThan(1);
+        assertThat(Programs.java(folder, ChangedImports.class, RECIPES + "locks.TestLockACLs"))
+                .containsPattern("(?m)^[2-9] passed in")
+                .doesNotContain(ChangedImports.REPEATED);
     }
 
     @Test
@@ -62,6 +64,10 @@ final class CuratorRecipesTest {
             assertAll(runs.stream().map(run -> run::get));
             int passed = 0;
             for (Future<String> run : runs) {
+                run.get()
+                        .lines()
+                        .filter(line -> line.startsWith(ChangedImports.REPEATED))
+                        .forEach(System.out::println);
                 Matcher count = Pattern.compile("(\\d+) passed in").matcher(run.get());
                 assertThat(count.find()).isTrue();
                 passed += Integer.parseInt(count.group(1));

@@ -41,7 +41,9 @@ final class LongStormsTest {
     void stormsPassAndCoverRareSituations() throws InterruptedException {
         List<String> situations = new ArrayList<>(StormsTest.OFTEN);
         situations.addAll(SELDOM);
-        for (CrashPoint point : EnumSet.complementOf(EnumSet.of(CrashPoint.LEADER_DIALED))) {
+        // Each kind of crash at a refused handover comes once in about 4,000 storms, so a shard may miss one.
+        EnumSet<CrashPoint> optional = EnumSet.of(CrashPoint.LEADER_DIALED, CrashPoint.HAND_OVER_REFUSED);
+        for (CrashPoint point : EnumSet.complementOf(optional)) {
             for (String moment : List.of("before", "after", "on disk after")) {
                 situations.add("crash " + moment + " " + point);
             }

@@ -2,19 +2,28 @@ package io.quorate.zab.discovery;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
-import io.quorate.zab.quorum.EnsembleConfig;
+import io.quorate.zab.quorum.Configurations;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
 /// The leader's side of discovery (Zab phase 1). It chooses an epoch that is higher than the accepted epochs of a
 /// quorum, then collects a quorum's promise to ignore older leaders.
+///
+/// While a configuration is proposed, both steps need a quorum of it too. Its voters may have activated it and elected
+/// a leader of their own. The old voters alone could give their outdated history that leader's epoch, or a higher one.
 public final class Discovery {
-    private final EnsembleConfig config;
+    private final Configurations configurations;
+    private final ServerId self;
     private final long leaderEpoch;
     private final Zxid leaderZxid;
     private final Set<ServerId> reported = new TreeSet<>();
     private final Set<ServerId> acknowledged = new TreeSet<>();
+
+    /// The learners that have made a new promise and are not rejected. For the proposed configuration, they count also
+    /// with a longer history: its new voters may have to follow a leader that lacks their uncommitted txns.
+    private final Set<ServerId> promised = new TreeSet<>();
+
     private long epoch;
     private boolean epochChosen;
 
@@ -23,14 +32,17 @@ public final class Discovery {
     /// @param acceptedEpoch the highest accepted epoch that the leader knows of, its own or another member's
     /// @param currentEpoch the epoch of the leader's history
     /// @param lastZxid the last zxid of the leader's history
-    public Discovery(EnsembleConfig config, ServerId self, long acceptedEpoch, long currentEpoch, Zxid lastZxid) {
-        this.config = config;
+    public Discovery(
+            Configurations configurations, ServerId self, long acceptedEpoch, long currentEpoch, Zxid lastZxid) {
+        this.configurations = configurations;
+        this.self = self;
         leaderEpoch = currentEpoch;
         leaderZxid = lastZxid;
         epoch = acceptedEpoch + 1;
         reported.add(self);
         acknowledged.add(self);
-        epochChosen = config.isQuorum(reported);
+        promised.add(self);
+        epochChosen = configurations.isQuorum(reported);
     }
 
     /// Records the accepted epoch from a learner's FOLLOWERINFO or OBSERVERINFO.
@@ -39,10 +51,15 @@ public final class Discovery {
             return;
         }
         epoch = Math.max(epoch, acceptedEpoch + 1);
-        if (!observer) {
+        if (!observer || becomesVoter(learner)) {
             reported.add(learner);
-            epochChosen = config.isQuorum(reported);
+            epochChosen = configurations.isQuorum(reported);
         }
+    }
+
+    /// Such a server connects as an observer until it has activated the proposed configuration.
+    private boolean becomesVoter(ServerId learner) {
+        return configurations.isVoter(learner) && !configurations.current().isVoter(learner);
     }
 
     /// Whether a quorum has reported its accepted epochs. The new epoch is then final.
@@ -63,21 +80,27 @@ public final class Discovery {
         }
         long learnerEpoch = currentEpoch.getAsLong();
         if (learnerEpoch > leaderEpoch || (learnerEpoch == leaderEpoch && lastZxid.isAfter(leaderZxid))) {
-            return false;
+            boolean hasActiveQuorum = configurations.current().isQuorum(acknowledged);
+            if (hasActiveQuorum || becomesVoter(learner) || configurations.isIndispensable(self)) {
+                promised.add(learner);
+            }
+            return hasActiveQuorum;
         }
-        if (!observer) {
+        if (!observer || becomesVoter(learner)) {
             acknowledged.add(learner);
+            promised.add(learner);
         }
         return true;
     }
 
     /// Whether the new epoch rests on a report or a promise of `learner`.
     public boolean reliesOn(ServerId learner) {
-        return reported.contains(learner) || acknowledged.contains(learner);
+        return reported.contains(learner) || promised.contains(learner);
     }
 
     /// Whether a quorum has accepted the new epoch.
     public boolean hasQuorum() {
-        return config.isQuorum(acknowledged);
+        return configurations.current().isQuorum(acknowledged)
+                && (!configurations.isChanging() || configurations.lastSeen().isQuorum(promised));
     }
 }

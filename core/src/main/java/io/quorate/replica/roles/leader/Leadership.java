@@ -41,7 +41,7 @@ public final class Leadership {
         boolean alone = context.election().leadsAlone();
         long acceptedEpoch = context.maxAcceptedEpoch();
         discovery = new Discovery(
-                context.oracle().quorumConfigs(!alone).current(),
+                context.oracle().quorumConfigs(!alone),
                 context.settings().self(),
                 alone ? context.oracle().epochBefore(acceptedEpoch) : acceptedEpoch,
                 context.history().currentEpoch(),

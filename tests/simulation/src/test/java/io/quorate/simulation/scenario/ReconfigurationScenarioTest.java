@@ -107,6 +107,32 @@ final class ReconfigurationScenarioTest {
         assertThat(scenario.members()).containsExactly(3, 4, 5);
     }
 
+    /// I-ONE-LEADER: a vote may be outdated, and the new voters may long have a leader of their own.
+    @Test
+    void theOldVotersAloneBeginNoEpochDuringAChange() {
+        Scenario scenario = three(4, 5);
+        ScriptedClient client = scenario.client(LEADER);
+        scenario.drop(LEADER, Match.receives(PeerMessage.Ack.class));
+        client.reconfigureAsync("1,2", 4, 5);
+        scenario.passMillis(200);
+        scenario.crash(LEADER);
+        scenario.clearRules();
+
+        List<Match.Latch> attempts = new ArrayList<>();
+        for (int added : List.of(4, 5)) {
+            attempts.add(scenario.watch(added, Match.sends(PeerMessage.LearnerInfo.class)));
+            scenario.drop(added, Match.receives(PeerMessage.LeaderInfo.class));
+        }
+        scenario.until("a leader is elected", () -> attempts.stream().allMatch(Match.Latch::hasMatched));
+        scenario.pass(2);
+        assertThat(scenario.world().machines())
+                .allMatch(machine -> machine.reload().currentEpoch() == 1);
+
+        scenario.clearRules();
+        scenario.assertConverges();
+        assertThat(scenario.members()).containsExactly(3, 4, 5);
+    }
+
     /// All servers get new ports while one is down. It restarts with its old ports, and the others still find
     /// it.
     @ParameterizedTest

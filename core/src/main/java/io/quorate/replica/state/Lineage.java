@@ -16,6 +16,7 @@ final class Lineage {
     /// An older second history may be intended, and has writes of its own. It goes on.
     private static final long MAX_AGE_TO_YIELD_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
+    private final ServerId self;
     private final History history;
     private final Members members;
     private final ReplicaClock clock;
@@ -29,7 +30,8 @@ final class Lineage {
     private boolean isLeading;
     private long warnedOfBirth;
 
-    Lineage(History history, Members members, ReplicaClock clock, Outbox outbox) {
+    Lineage(ServerId self, History history, Members members, ReplicaClock clock, Outbox outbox) {
+        this.self = self;
         this.history = history;
         this.members = members;
         this.clock = clock;
@@ -84,7 +86,14 @@ final class Lineage {
                 && notification.state() == ServerState.LOOKING
                 && notification.report().birthMillis() < members.birthMillis()
                 && history.currentEpoch() > 0
+                && !isFailedFirstLeader(notification.report())
                 && clock.wallMillis() - members.birthMillis() < MAX_AGE_TO_YIELD_MILLIS;
+    }
+
+    /// Such a server has an epoch and a birth, but has never been part of a quorum. If the next leader's clock is
+    /// behind, the ensemble's history looks older than that birth.
+    private boolean isFailedFirstLeader(PeerReport theirs) {
+        return !hasTxns() && !members.isFormer(self) && !theirs.formerMembers().contains(self);
     }
 
     /// Whether the sender has another history, so that an election with it would overwrite one of the two.

@@ -95,7 +95,7 @@ public final class Standing {
         this.election = election;
         this.clock = clock;
         this.outbox = outbox;
-        lineage = new Lineage(history, members, clock, outbox);
+        lineage = new Lineage(self, history, members, clock, outbox);
         marks = new Marks(self, recovered, history, membership, members);
         rollbacks = new Rollbacks(settings, marks, history, election, clock, outbox, this::updateRight);
         if (recovered.rejoin() == Rejoin.SUPERSEDED) {

@@ -48,6 +48,24 @@ final class HealingScenarioTest {
         scenario.assertConverges();
     }
 
+    /// I-REJOIN: by its successor's clock, the ensemble's history is older than its own attempt.
+    @Test
+    void aFirstLeaderThatFailedBeforeItHadFollowersKeepsItsVote() {
+        Scenario scenario = three(_ -> {});
+        scenario.faults().jumpClock(2, -60_000);
+        scenario.killBefore(3, Match.sends(PeerMessage.NewLeader.class));
+        scenario.launch(2, 3);
+        scenario.until("server 3 has adopted its epoch", () -> scenario.disk(3).currentEpoch() == 1);
+        scenario.awaitDown(3);
+        scenario.clearRules();
+        scenario.start(1).client(2).create("/kept");
+        scenario.crash(1, 2);
+
+        scenario.start(2, 3);
+
+        scenario.assertConvergesWith("/kept");
+    }
+
     /// It has got neither a snapshot nor a txn.
     @Test
     void aServerThatHasRejoinedAnEnsembleWithoutTxnsFindsItsFilesComplete() {

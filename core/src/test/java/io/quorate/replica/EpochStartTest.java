@@ -151,10 +151,30 @@ class EpochStartTest {
         assertThat(ensemble.passUntil(ensemble::allServe)).isLessThan(500);
     }
 
+    /// The former leader returns from a pause, and two electors prefer it until they learn the result.
+    @Test
+    void leaderCountsAnElectorAgainThatFollowsItAfterAll() {
+        LockstepEnsemble five = new LockstepEnsemble(5);
+        five.start(4);
+        five.settle();
+        List.of(1, 2, 3).forEach(elector -> five.server(4).post(lookingVote(elector, 4, 1)));
+        five.passUntil(() -> five.status(4).state() == ServerState.LEADING);
+
+        five.server(4).post(lookingVote(3, 5, 1));
+        five.server(4).post(notification(3, ServerState.FOLLOWING, 4, 1));
+        five.server(4).post(lookingVote(1, 5, 1));
+        five.settle();
+
+        assertThat(five.status(4).state()).isEqualTo(ServerState.LEADING);
+    }
+
     private static Event lookingVote(long from, long candidate, long round) {
+        return notification(from, ServerState.LOOKING, candidate, round);
+    }
+
+    private static Event notification(long from, ServerState state, long candidate, long round) {
         Vote vote = new Vote(new ServerId(candidate), Zxid.ZERO, round, 0);
-        return new Event.NotificationReceived(
-                new ServerId(from), new ElectionNotification(ServerState.LOOKING, vote, 2, ""));
+        return new Event.NotificationReceived(new ServerId(from), new ElectionNotification(state, vote, 2, ""));
     }
 
     /// Server 2 has the better vote, and sends it while server 1 still follows. It need not wait to repeat it.

@@ -72,7 +72,9 @@ public final class Electors {
         Vote vote = notification.vote();
         boolean namesThisServer = vote.leader().equals(settings.self());
         if (notification.state() != ServerState.LOOKING) {
-            if (!namesThisServer) {
+            if (namesThisServer) {
+                lost.remove(voter);
+            } else {
                 lastLoss = Sentence.of("server %s has %s as its leader", voter, vote.leader());
                 lost.add(voter);
             }

@@ -57,7 +57,7 @@ public final class Discovery {
         }
     }
 
-    /// Such a server connects as an observer until it has activated the proposed configuration.
+    /// A promoted observer still connects as an observer until it has activated the proposed configuration.
     private boolean becomesVoter(ServerId learner) {
         return configurations.isVoter(learner) && !configurations.current().isVoter(learner);
     }

@@ -9,6 +9,7 @@ import io.quorate.replica.NewSessions;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.Status;
 import io.quorate.simulation.checker.AnswerChecker;
+import io.quorate.simulation.checker.ElectionChecker;
 import io.quorate.simulation.checker.FaultyPeersChecker;
 import io.quorate.simulation.checker.HandOverChecker;
 import io.quorate.simulation.checker.HeldClientsChecker;
@@ -104,6 +105,7 @@ public final class CheckedWorld {
         } else {
             listeners.add(
                     new HandOverChecker(zabChecker, world.counters()),
+                    new ElectionChecker(zabChecker),
                     new RejoinChecker(zabChecker, setting, world.counters()),
                     PerServer.untilItStops(id -> new SilenceChecker(id, zabChecker, setting, world.counters())),
                     zabChecker);

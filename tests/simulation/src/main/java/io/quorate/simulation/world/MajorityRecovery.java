@@ -62,7 +62,13 @@ public final class MajorityRecovery {
         survivor.endAllFaults();
         EnsembleConfig members = survivor.storedConfigurations().current();
         Tree before = Objects.requireNonNull(inspect(survivor)).tree();
-        EnsembleConfig config = recover(survivor, members, alone);
+        EnsembleConfig config = recoverUnlessPowerFails(survivor, members, alone);
+        if (config == null) {
+            // The power failure may have taken txns that the survivor had not flushed.
+            Tree left = Objects.requireNonNull(inspect(survivor)).tree();
+            before = left.zxid().isAfter(before.zxid()) ? before : left;
+            config = recoverOnce(survivor, members, alone);
+        }
         Tree after = survivor.reload().tree();
         all.forEach(one -> checkIsAbove(after.zxid(), one));
         world.onRecovery(after.zxid().epoch(), config);
@@ -103,7 +109,7 @@ public final class MajorityRecovery {
         return Survivor.open(disk, Machine.DATA, Machine.LOGS, world.setting().storage(), TtlForms.MARKED);
     }
 
-    private EnsembleConfig recover(Machine machine, EnsembleConfig members, boolean alone) {
+    private @Nullable EnsembleConfig recoverUnlessPowerFails(Machine machine, EnsembleConfig members, boolean alone) {
         FaultyDisk disk = machine.disk();
         disk.restartProcess();
         disk.losePowerDuringOperation(1 + machine.random().nextInt(MAX_OPERATIONS));
@@ -114,7 +120,7 @@ public final class MajorityRecovery {
         } catch (FaultyDisk.PowerLost _) {
             world.count("recovery interrupted");
             disk.crash(machine.random(), FaultyDisk.Unsynced.EITHER);
-            return recoverOnce(machine, members, alone);
+            return null;
         }
     }
 

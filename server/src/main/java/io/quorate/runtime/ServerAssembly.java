@@ -86,6 +86,7 @@ record ServerAssembly(
         measurements.count(Metric.DIGEST_MISMATCHES_COUNT, recovered.hasDigestMismatch() ? 1 : 0);
         DiskCare diskCare = new DiskCare(config, directory);
         diskCare.makeRoomToStart(recovered.tree());
+        startup.logLocation().record();
         Replica replica = replica(recovered, directory.recordStart(System.currentTimeMillis()));
         LiveServerStats stats = new LiveServerStats(config, Version.current().line(), measurements, replica);
         diskCare.publishStart(stats.diskCondition());

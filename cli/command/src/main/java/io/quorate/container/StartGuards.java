@@ -2,6 +2,7 @@ package io.quorate.container;
 
 import io.quorate.command.CommandException;
 import io.quorate.storage.directory.HistoryEnd;
+import io.quorate.storage.directory.LogLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,12 +139,15 @@ record StartGuards(Container container, Dialect dialect, String config, Map<Stri
                         + ", or mount them at " + logs() + ".");
             }
         }
-        // A member that has this file notices the loss itself, and heals.
-        boolean heals = isEnsemble() && container.exists(Container.versioned(data()) + "/" + HistoryEnd.NAME);
+        // A member that has this file notices the loss itself, and heals. It need not wait for its log, as the volumes
+        // of a container are mounted before it starts.
+        if (isEnsemble() && container.exists(Container.versioned(data()) + "/" + HistoryEnd.NAME)) {
+            Files.deleteIfExists(container.file(Container.versioned(data()) + "/" + LogLocation.NAME));
+            return;
+        }
         // Every server creates that directory at its start, also if it never writes a txn.
         if (!container.exists(Container.versioned(logs()))
                 && !container.isSame(data(), logs())
-                && !heals
                 && !isInitialized(container, data())) {
             throw new CommandException(data() + " has snapshots, but their txn logs are missing in " + logs()
                     + ": mount the logs there or, to lose the writes after the last snapshot, create the file "

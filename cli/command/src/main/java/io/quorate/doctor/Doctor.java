@@ -28,6 +28,7 @@ import io.quorate.installation.ServerProcessFinder;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import io.quorate.storage.RealDisk;
+import io.quorate.storage.directory.LogLocation;
 import io.quorate.storage.directory.OversizedRecord;
 import io.quorate.storage.log.LogReader;
 import io.quorate.storage.log.LogSummary;
@@ -93,6 +94,15 @@ record Doctor(Findings findings, List<String> summary) {
         try {
             Optional<String> runningServer = ServerProcessFinder.of(configured);
             boolean inUse = runningServer.isPresent();
+            LogLocation.Missing missing = new LogLocation(new RealDisk(), data, log).findMissing();
+            if (missing != null && configured.file() != null) {
+                findings.error(
+                        log,
+                        "A server would not start, as " + missing.problem() + ".",
+                        "To start it, " + missing.remedy() + ".");
+                summary.add(data + ": the txn log is missing");
+                return;
+            }
             if (!new DirectoryCheck(configured, inUse, findings).check(data, log)) {
                 summary.add(data + ": no data yet");
                 return;

@@ -86,7 +86,9 @@ final class StartGuardsTest {
         container.data("/data", "snapshot.0");
         assertThat(container.refusal("any")).contains("txn logs are missing");
 
-        assertThat(container.data("/data", "historyEnd").start("any")).containsKey("server.2");
+        container.data("/data", "historyEnd", "logLocation");
+        assertThat(container.start("any")).containsKey("server.2");
+        assertThat(container.file("/data/version-2/logLocation")).doesNotExist();
     }
 
     @Test

@@ -58,6 +58,18 @@ final class DataFindingsTest {
     }
 
     @Test
+    void aLogDirectoryThatIsNotMountedIsAnError() throws Exception {
+        Path log = temporary.resolve("log");
+        server.txns(1, 1, 5).write("logLocation", log.resolve("version-2") + "\n");
+        Files.delete(server.file("log.100000001"));
+        Path config = Files.writeString(
+                temporary.resolve("zoo.cfg"), "clientPort=1\ndataDir=" + server.data + "\ndataLogDir=" + log);
+        CommandRun run = CommandRun.of(new DoctorCommand(), config);
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.out()).containsIgnoringWhitespaces("the txn log is missing", "rm " + server.file("logLocation"));
+    }
+
+    @Test
     void lookingChangesNothing() throws Exception {
         server.txns(1, 1, 20).snapshot();
         server.damage("log.100000001", 200);

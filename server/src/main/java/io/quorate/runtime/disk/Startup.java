@@ -8,6 +8,7 @@ import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.LogLocation;
 import io.quorate.storage.directory.RecoveryMarker;
 import io.quorate.storage.directory.RejoinFiles;
 import io.quorate.storage.directory.RejoinMarker;
@@ -37,7 +38,13 @@ public record Startup(ServerConfig config) {
                 storage.trustEmptySnapshot(),
                 storage.snapshotForm());
         RealDisk disk = new RealDisk(storage.guards().writesDirectly());
+        logLocation().check();
         return DataDirectory.open(disk, directories.data(), directories.log(), settings);
+    }
+
+    public LogLocation logLocation() {
+        ServerConfig.Directories directories = config.directories();
+        return new LogLocation(new RealDisk(), directories.data(), directories.log());
     }
 
     /// @throws StorageFailure if the files cannot be used, and this server cannot heal

@@ -12,6 +12,7 @@ import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.EpochFiles;
 import io.quorate.storage.directory.HistoryEnd;
+import io.quorate.storage.directory.LogLocation;
 import io.quorate.storage.directory.NumberFile;
 import io.quorate.storage.directory.PeerTxnLimitsFile;
 import io.quorate.storage.directory.ProgressFile;
@@ -217,6 +218,7 @@ public record Inspection(Disk disk, int maxRecordBytes) {
                                 RejoinFiles.ROSTER,
                                 RejoinFiles.MARKER,
                                 HistoryEnd.NAME,
+                                LogLocation.NAME,
                                 RecoveryMarker.NAME,
                                 DataDirectory.LOCK)
                         .contains(name.endsWith(".tmp") ? name.substring(0, name.length() - 4) : name);

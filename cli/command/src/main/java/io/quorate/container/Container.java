@@ -1,5 +1,6 @@
 package io.quorate.container;
 
+import io.quorate.runtime.disk.ParkingTime;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.snapshot.SnapshotFile;
@@ -85,6 +86,11 @@ final class Container {
 
     boolean hasLogs(String directory) {
         return has(directory, LogFile.PREFIX);
+    }
+
+    /// Whether ZooKeeper has continued from the snapshots after Quorate had parked its logs.
+    boolean hasRunZooKeeper(String directory) throws IOException {
+        return new ParkingTime(file(versioned(directory))).hasServerRunSince();
     }
 
     boolean hasHistory(String directory) {

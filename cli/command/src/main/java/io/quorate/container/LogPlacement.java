@@ -34,7 +34,8 @@ record LogPlacement(Container container, Layout layout) {
         if (!container.hasSnapshots(data) || StartGuards.isInitialized(container, data)) {
             return container.isOnVolume(logs) ? logs : data;
         }
-        boolean isQuorates = container.exists(Container.versioned(data) + "/" + DataDirectory.LOCK);
+        boolean isQuorates = container.exists(Container.versioned(data) + "/" + DataDirectory.LOCK)
+                && !container.hasRunZooKeeper(data);
         return isQuorates && !Files.exists(marker()) ? data : logs;
     }
 

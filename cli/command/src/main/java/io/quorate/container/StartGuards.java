@@ -141,7 +141,9 @@ record StartGuards(Container container, Dialect dialect, String config, Map<Stri
         }
         // A member that has this file notices the loss itself, and heals. It need not wait for its log, as the volumes
         // of a container are mounted before it starts.
-        if (isEnsemble() && container.exists(Container.versioned(data()) + "/" + HistoryEnd.NAME)) {
+        if (isEnsemble()
+                && container.exists(Container.versioned(data()) + "/" + HistoryEnd.NAME)
+                && !container.hasRunZooKeeper(data())) {
             Files.deleteIfExists(container.file(Container.versioned(data()) + "/" + LogLocation.NAME));
             return;
         }

@@ -2,9 +2,12 @@ package io.quorate.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.runtime.disk.ParkingTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,6 +81,24 @@ final class StartGuardsTest {
         Files.move(container.file("/datalog/version-2"), container.file("/gone"));
 
         assertThat(container.refusal("any")).contains("txn logs are missing in /datalog");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"snapshot.5, server.1=a:1:2", "currentEpoch, server.1=a:1:2 server.2=b:1:2"})
+    void logThatZooKeeperHasWrittenAfterTheParkingIsMissed(String rewritten, String servers) throws Exception {
+        container.volumes("/data").set("ZOO_SERVERS=" + servers);
+        container.data("/data", "snapshot.5", "currentEpoch", "parked.log.1", "historyEnd", "quorate.lock");
+        Path files = container.file("/data/version-2");
+        new ParkingTime(files).record();
+        assertThat(container.start("official")).doesNotContainKey("dataLogDir");
+
+        Instant parked = Files.getLastModifiedTime(files.resolve("parked.time")).toInstant();
+        Files.setLastModifiedTime(files.resolve(rewritten), FileTime.from(parked.plusSeconds(2)));
+        assertThat(container.refusal("official")).contains("txn logs are missing in /datalog");
+
+        // In a copy, all files have new times.
+        Files.setLastModifiedTime(files.resolve("parked.time"), FileTime.from(parked.plusSeconds(1)));
+        assertThat(container.start("official")).doesNotContainKey("dataLogDir");
     }
 
     @Test

@@ -23,6 +23,8 @@ public final class LogParking {
         try {
             if (enabled && (committed == null || !new ParkedLogs(directory).park(committed))) {
                 LOG.info("No snapshot covers the end of the log. {}", ADVICE);
+            } else if (enabled) {
+                new ParkingTime(directory.snapshotDirectory()).record();
             }
         } catch (IOException | StorageFailure e) {
             LOG.warn("The last snapshot has failed: {}. {}", e.getMessage(), ADVICE);

@@ -50,6 +50,7 @@ public record Startup(ServerConfig config) {
     /// @throws StorageFailure if the files cannot be used, and this server cannot heal
     public Recovered recover(DataDirectory directory, Measurements measurements) {
         new RecoveryMarker(new RealDisk(), config.directories().snapshots()).checkAbsent();
+        new ParkingTime(directory.snapshotDirectory()).forget();
         if (checksCompleteness()) {
             directory.checkCompleteness();
         }

@@ -37,7 +37,7 @@ public record ParkedLogs(DataDirectory data) {
 
     void restore() throws IOException {
         for (LogFile log : LogFile.in(data.disk(), data.logDirectory()).reversed()) {
-            if (String.valueOf(log.path().getFileName()).startsWith(LogFile.PARKED)) {
+            if (log.isParked()) {
                 Path usual = LogFile.named(data.logDirectory(), log.first()).path();
                 data.disk().rename(log.path(), usual);
             }

@@ -127,6 +127,14 @@ public final class Purge {
             // The newest file that begins at or before the snapshot may hold txns after it.
             needed &= file.first().isAfter(oldest);
         }
+        if (!logDirectory.equals(snapshotDirectory)) {
+            // They were parked before the log got a directory of its own, so no start restores them.
+            for (LogFile file : LogFile.in(disk, snapshotDirectory)) {
+                if (file.isParked() && file.first().isAtMost(oldest)) {
+                    obsoleteFiles.add(file.path());
+                }
+            }
+        }
         return obsoleteFiles;
     }
 

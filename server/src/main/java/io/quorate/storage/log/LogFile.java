@@ -58,6 +58,10 @@ public record LogFile(Zxid first, Path path) {
         return files;
     }
 
+    public boolean isParked() {
+        return String.valueOf(path.getFileName()).startsWith(PARKED);
+    }
+
     /// The index of the file in which to look for `zxid`: the last that begins at or before it, or else 0.
     ///
     /// @param files oldest first

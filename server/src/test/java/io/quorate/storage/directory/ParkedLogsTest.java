@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.storage.memory.FaultyDisk.Unsynced;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,20 @@ final class ParkedLogsTest {
         }
         directory.damage("snapshot.100000006");
         assertThat(directory.load().state().digest()).isEqualTo(treeUpTo(6).digest());
+    }
+
+    @Test
+    void parkedLogsArePurgedOnceTheLogIsSeparate() throws IOException {
+        MemoryDirectory directory = withTwoLogs();
+        try (DataDirectory data = directory.start()) {
+            assertThat(new ParkedLogs(data).park(treeUpTo(6))).isTrue();
+        }
+        try (var data = DataDirectory.open(directory.disk, MemoryDirectory.ROOT, Path.of("/log"), directory.settings)) {
+            data.purge(2);
+            assertThat(directory.names()).contains("parked.log.100000001", "parked.log.100000004");
+            data.purge(1);
+            assertThat(directory.names()).contains("snapshot.100000006").noneMatch(name -> name.startsWith("parked."));
+        }
     }
 
     @ParameterizedTest

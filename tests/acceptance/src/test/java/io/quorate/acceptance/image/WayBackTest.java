@@ -7,6 +7,7 @@ import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
+import io.quorate.runtime.disk.ParkingTime;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,10 +44,13 @@ final class WayBackTest extends OnTestbed {
         }
 
         server.configure("dataLogDir=" + server.directory().resolve("datalog"));
+        var parking = new ParkingTime(server.versionTwo());
+        assertThat(parking.hasServerRunSince()).isFalse();
         server.start(Flavor.APACHE);
         server.awaitServing();
         StockClient.createThrough(server, "/third");
         server.stop();
+        assertThat(parking.hasServerRunSince()).isTrue();
         server.start(Flavor.QUORATE);
         server.awaitServing();
 

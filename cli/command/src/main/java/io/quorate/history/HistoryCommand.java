@@ -9,10 +9,10 @@ import io.quorate.storage.inspection.Inspection;
 import io.quorate.storage.inspection.ZnodeChange;
 import io.quorate.storage.inspection.ZnodeChangeReader;
 import io.quorate.storage.log.LogFile;
-import io.quorate.storage.log.LogTail;
 import io.quorate.storage.snapshot.SnapshotFile;
 import io.quorate.subtree.ZnodePaths;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -63,14 +63,15 @@ public final class HistoryCommand extends Subcommand {
             Optional<SnapshotFile> snapshot = files.newestSnapshot(
                     place.snapshots(commandLine()), logs.getFirst().first());
             if (snapshot.isPresent()) {
-                snapshot.get().read(files.disk(), files.maxRecordBytes(), changes);
+                try {
+                    snapshot.get().read(files.disk(), files.maxRecordBytes(), changes);
+                } catch (NoSuchFileException ignored) {
+                    // Purged since it was listed: the data before the first change is unknown.
+                }
             }
         }
         for (LogFile log : logs) {
-            Inspection.LogEnd end = files.read(log, changes::add);
-            if (end.tail() != LogTail.CLEAN) {
-                warn(end.problem());
-            }
+            changes.addAll(files, log).ifPresent(this::warn);
         }
         return found ? 0 : fail(1, "The log that is left does not tell of " + wanted + ".");
     }

@@ -35,6 +35,12 @@ public final class VanishingFiles {
         }
     }
 
+    /// Leaves a name that is listed, but cannot be opened.
+    public static void vanish(Path file) throws IOException {
+        Files.delete(file);
+        Files.createSymbolicLink(file, Path.of("nothing"));
+    }
+
     private static void moveAndReturn(List<Path> files, Path aside) throws IOException {
         for (Path file : files) {
             Files.move(Files.move(file, aside), file);

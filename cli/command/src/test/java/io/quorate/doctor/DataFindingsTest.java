@@ -58,6 +58,14 @@ final class DataFindingsTest {
     }
 
     @Test
+    void aPurgeAfterTheFirstLogWasReadLeavesNoGap() throws Exception {
+        server.txns(1, 1, 5).snapshot().txns(1, 6, 10).txns(1, 11, 15).snapshot();
+        VanishingFiles.vanish(server.file("snapshot.100000005"));
+        VanishingFiles.vanish(server.file("log.100000006"));
+        found().isEmpty();
+    }
+
+    @Test
     void aLogDirectoryThatIsNotMountedIsAnError() throws Exception {
         Path log = temporary.resolve("log");
         server.txns(1, 1, 5).write("logLocation", log.resolve("version-2") + "\n");

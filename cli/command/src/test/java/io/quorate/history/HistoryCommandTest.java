@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.command.CommandRun;
+import io.quorate.command.VanishingFiles;
 import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
@@ -15,6 +16,8 @@ import io.quorate.runtime.disk.StorageWork;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.StorageSettings;
+import io.quorate.storage.inspection.ZnodeHistory;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -136,6 +139,22 @@ final class HistoryCommandTest {
                 + history("/a\u202eb", "--json").succeeded();
         assertThat(out.lines()).hasSize(2).allMatch(line -> line.contains("/a\\u202eb"));
         assertThat(out).doesNotContain("\u202e");
+    }
+
+    @Test
+    void filesThatArePurgedMeanwhileAreSkipped() throws IOException {
+        log(create("/b", "one", false));
+        log(new Txn.SetData(OpCode.SET_DATA, "/b", "two".getBytes(UTF_8), 1));
+        log(new Txn.SetData(OpCode.SET_DATA, "/b", "three".getBytes(UTF_8), 2));
+        Path files = data.resolve("version-2");
+        VanishingFiles.vanish(files.resolve("snapshot.0"));
+        VanishingFiles.vanish(files.resolve("log.10000000a"));
+
+        CommandRun run = history("/b");
+        assertThat(run.exitCode()).isZero();
+        assertThat(run.out()).contains("changed: \"three\"").doesNotContain("before \"one\"");
+        assertThat(run.err()).contains("log.10000000a has just been purged");
+        assertThat(ZnodeHistory.of(files, "/b", 10)).hasSize(2);
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.quorate.storage.log.LogReader;
 import io.quorate.storage.snapshot.SnapshotFile;
 import io.quorate.storage.snapshot.SnapshotForm;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -28,13 +29,19 @@ public record OversizedRecord(Path file, long bytes, int limitBytes) {
         OversizedRecord longest = null;
         if (disk.exists(logs)) {
             for (LogFile log : LogFile.in(disk, logs)) {
-                longest = longer(longest, inLog(disk, log.path(), limitBytes));
+                try {
+                    longest = longer(longest, inLog(disk, log.path(), limitBytes));
+                } catch (NoSuchFileException ignored) {
+                    // Purged since it was listed.
+                }
             }
         }
         if (disk.exists(snapshots)) {
             for (SnapshotFile snapshot : SnapshotFile.in(disk, snapshots)) {
-                if (snapshot.isComplete(disk)) {
-                    longest = longer(longest, in(disk, snapshot, limitBytes));
+                try {
+                    longest = snapshot.isComplete(disk) ? longer(longest, in(disk, snapshot, limitBytes)) : longest;
+                } catch (NoSuchFileException ignored) {
+                    // Purged since it was listed.
                 }
             }
         }

@@ -89,8 +89,9 @@ public record Inspection(Disk disk, int maxRecordBytes) {
         for (LogFile file : LogFile.in(disk, directory)) {
             try {
                 summaries.add(summary(file));
-            } catch (NoSuchFileException ignored) {
-                // Purged since it was listed.
+            } catch (NoSuchFileException purged) {
+                // A purge takes the older files too. They would seem to end in a gap.
+                summaries.clear();
             }
         }
         return summaries;
@@ -149,8 +150,12 @@ public record Inspection(Disk disk, int maxRecordBytes) {
     /// The same among the snapshots that are not after `latest`.
     public Optional<SnapshotFile> newestSnapshot(Path directory, Zxid latest) throws IOException {
         for (SnapshotFile file : SnapshotFile.in(disk, directory)) {
-            if (file.zxid().isAtMost(latest) && file.isComplete(disk)) {
-                return Optional.of(file);
+            try {
+                if (file.zxid().isAtMost(latest) && file.isComplete(disk)) {
+                    return Optional.of(file);
+                }
+            } catch (NoSuchFileException ignored) {
+                // Purged since it was listed.
             }
         }
         return Optional.empty();

@@ -4,10 +4,10 @@ import io.quorate.storage.Disk;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
-import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
@@ -73,7 +73,7 @@ public final class OverlayDisk implements Disk {
             return version;
         }
         if (!exists(file)) {
-            throw new FileNotFoundException(file.toString());
+            throw new NoSuchFileException(file.toString());
         }
         return new FileVersion(file, Long.MAX_VALUE, new byte[0], real.size(file));
     }

@@ -7,9 +7,13 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.storage.inspection.ZnodeChange.Kind;
+import io.quorate.storage.log.LogFile;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +36,17 @@ public final class ZnodeChangeReader implements SnapshotSink {
         String path = znode.path().isEmpty() ? "/" : znode.path();
         if (filter.test(path)) {
             updateData(path, znode.data());
+        }
+    }
+
+    /// Adds the txns of a log file, and returns a message for the user unless it was read to a clean end.
+    public Optional<String> addAll(Inspection files, LogFile log) throws IOException {
+        try {
+            return Optional.of(files.read(log, this::add).problem()).filter(problem -> !problem.isEmpty());
+        } catch (NoSuchFileException purged) {
+            // Its txns may have changed the data.
+            data.clear();
+            return Optional.of(log + " has just been purged, so its changes are missing");
         }
     }
 

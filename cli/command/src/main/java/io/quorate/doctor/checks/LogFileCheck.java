@@ -6,6 +6,7 @@ import io.quorate.doctor.findings.Severity;
 import io.quorate.model.Zxid;
 import io.quorate.storage.log.LogSummary;
 import io.quorate.storage.log.LogTail;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -159,7 +160,9 @@ public record LogFileCheck(DataFiles folder, Findings findings) {
     /// The first log file must continue the newest snapshot.
     private void beginning(LogSummary log, Zxid first) {
         Zxid base = folder.base();
-        boolean hasSnapshot = folder.newestGood().isPresent();
+        // A purge may have taken the snapshot and its log since the snapshot was read.
+        boolean hasSnapshot =
+                folder.newestGood().filter(newest -> Files.exists(newest.file())).isPresent();
         boolean follows = first.isAtMost(base.next()) || (first.epoch() > base.epoch() && first.counter() == 1);
         if (hasSnapshot && !follows) {
             findings.error(

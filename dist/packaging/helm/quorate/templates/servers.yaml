@@ -115,6 +115,10 @@ spec:
                 echo "This volume has the data of another chart, in data/version-2. See docs/kubernetes.md." >&2
                 exit 2
               fi
+              {{- if and $v.dataLogDir (not (and .votes $v.single)) }}
+              # A pod's volumes are always mounted, so a missing log is lost, and the server heals.
+              rm -f version-2/logLocation
+              {{- end }}
               {{- if or $v.extraEnvVarsCM $v.extraEnvVarsSecret }}
               if compgen -e | grep -E '^ZOO_(ENABLE|TLS|CFG|SERVER|QUORUM)' >&2; then
                 echo "These variables would have no effect. Use the values config, auth and tls." >&2

@@ -161,8 +161,9 @@ public record LogFileCheck(DataFiles folder, Findings findings) {
     private void beginning(LogSummary log, Zxid first) {
         Zxid base = folder.base();
         // A purge may have taken the snapshot and its log since the snapshot was read.
-        boolean hasSnapshot =
-                folder.newestGood().filter(newest -> Files.exists(newest.file())).isPresent();
+        boolean hasSnapshot = folder.newestGood()
+                .filter(newest -> Files.exists(newest.file()))
+                .isPresent();
         boolean follows = first.isAtMost(base.next()) || (first.epoch() > base.epoch() && first.counter() == 1);
         if (hasSnapshot && !follows) {
             findings.error(

@@ -4,6 +4,8 @@
 
 # The same as `replicas`.
 replicaCount: null
+# Set this when you raise replicas from 1, and keep it: the volumes of such a release have other names.
+grownFromOne: false
 # Replaces "quorate" in the names.
 nameOverride: ""
 # For the connect string in the notes.

@@ -2,7 +2,7 @@
 # more-values.yaml, beside this file, has the values with the names of Bitnami's chart: auth, tls, persistence, affinity,
 # labels, serviceAccount, extraVolumes, extraEnvVars, service, metrics and others. It also has the observers.
 
-# 3, 5 or 7 servers, which you can change while the ensemble runs. Or 1 for development, which cannot grow.
+# 3, 5 or 7 servers, which you can change while the ensemble runs. Or 1 for development; see grownFromOne.
 replicas: 3
 
 # The name of the client service, and the prefix of all other names. Default: the name of the release, followed by

@@ -31,6 +31,11 @@ standaloneEnabled=false
 permanentServers=1,2,3
 # Kubernetes replaces a pod even while another one is down.
 stopKeepsQuorum=true
+{{- if .grownFromOne }}
+# New servers get the data of server 1, and never begin a history of their own.
+standaloneEnabled=false
+db.autocreate=false
+{{- end }}
 {{- end }}
 # A pod's DNS name may resolve only some time after its start.
 quorumListenOnAllIPs=true

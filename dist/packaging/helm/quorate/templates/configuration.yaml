@@ -3,7 +3,12 @@
 {{- /* Only Helm itself can look into the cluster. Without these checks, the update is rejected or stops at the first pod. */}}
 {{- with lookup "v1" "ConfigMap" .Release.Namespace $v.name | dig "data" "zoo.cfg" "" }}
   {{- $former := . }}
-  {{- range $change, $line := dict "change between one server and several" "server.2=" "add or remove TLS for clients, or change ports" "server.1=.*" "add or remove TLS between servers" "sslQuorum=" "change dataLogDir" "dataLogDir=.*" }}
+  {{- if contains "\nserver.2=" $former }}
+    {{- if $v.single }}{{ fail "You cannot go back to one server. Keep the values as they were, or restore a backup into a new release." }}{{ end }}
+  {{- else if not (or $v.single $v.grownFromOne) }}
+    {{- fail "To grow from one server, also set grownFromOne=true." }}
+  {{- end }}
+  {{- range $change, $line := dict "add or remove TLS for clients, or change ports" "server.1=.*" "add or remove TLS between servers" "sslQuorum=" "change dataLogDir" "dataLogDir=.*" }}
     {{- if ne (regexFind (print "\n" $line) $former) (regexFind (print "\n" $line) $zooCfg) }}
       {{- fail (printf "You cannot %s while the ensemble runs. Keep the values as they were, or restore a backup into a new release." $change) }}
     {{- end }}
@@ -13,7 +18,7 @@
     {{- fail "While the ensemble runs, a change of auth.quorum.enabled takes three upgrades. See docs/kubernetes.md." }}
   {{- end }}
 {{- else }}
-  {{- range list (print "data-" $v.name "-0") (print ($v.single | ternary "data-" "single-") $v.name "-1") }}
+  {{- range list (print "data-" $v.name "-0") (print (or $v.single $v.grownFromOne | empty | ternary "single-" "data-") $v.name "-1") }}
     {{- if lookup "v1" "PersistentVolumeClaim" $.Release.Namespace . }}
       {{- fail (printf "The volume %s is from another chart or number of servers, and this release would start without its data. Choose another name, or delete the old volumes." .) }}
     {{- end }}

@@ -1,6 +1,6 @@
 {{- $v := include "quorate.values" . | fromJson }}
-{{- /* Two new, empty servers would outvote a single one. Its claim has another name, so Kubernetes rejects that change. */}}
-{{- $data := $v.single | ternary "single" "data" }}
+{{- /* Two new, empty servers would outvote a single one. Its claim has another name, so Kubernetes rejects that change without grownFromOne. */}}
+{{- $data := or $v.single $v.grownFromOne | empty | ternary "data" "single" }}
 {{- $volumes := list (dict "name" $data "path" "/data" "of" $v.persistence) (and $v.dataLogDir (dict "name" "data-log" "path" $v.dataLogDir "of" $v.persistence.dataLogDir)) | compact }}
 {{- /* Before 1.34, Kubernetes ignores minReadySeconds for parallel pods. So a pod reports ready that much later. */}}
 {{- if and (semverCompare "<1.34.0-0" .Capabilities.KubeVersion.Version) $v.minReadySeconds (not $v.single) }}
@@ -134,7 +134,7 @@ spec:
               flags+=("-Dzookeeper.advertisedClientHost=$(hostname -f)")
               {{- end }}
               {{- if not (and .votes $v.single) }}
-              flags+=(-Dzookeeper.joinAs={{ .votes | ternary "participant" "observer" }})
+              flags+=(-Dzookeeper.joinAs={{ .votes | ternary (empty $v.grownFromOne | ternary "participant" "member") "observer" }})
               {{- end }}
               {{- with $v.logLevel }}
               flags+=(-Dzookeeper.console.threshold={{ . }})

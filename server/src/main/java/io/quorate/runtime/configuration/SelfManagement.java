@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param stopKeepsQuorum whether a stop waits until the ensemble can spare this server
 /// @param permanent the voters that stay members while they are down; empty if all do
-/// @param temporary this server's line in `zoo.cfg`, if it is a member only while it runs
+/// @param temporary this server's line in `zoo.cfg`, if it adds itself to the ensemble
 /// @param advertisedHost the host that this server puts into its client addresses in the ensemble's configuration
 public record SelfManagement(
         boolean stopKeepsQuorum,
@@ -76,6 +76,11 @@ public record SelfManagement(
                 : new HostPort(host, HostPort.parse(address).port()).toString();
     }
 
+    /// Whether this server is a member only while it runs.
+    public boolean leavesOnStop() {
+        return temporary != null && !permanent.contains(temporary.server());
+    }
+
     /// Whether the ensemble removes this voter while it is down.
     public boolean isTemporary(ServerId voter) {
         return !permanent.isEmpty() && !permanent.contains(voter);
@@ -109,11 +114,15 @@ public record SelfManagement(
 
     private static @Nullable Member temporary(@Nullable Member own, Set<ServerId> permanent, @Nullable String joinAs)
             throws InvalidConfigException {
-        boolean votes = "participant".equals(joinAs) && !permanent.isEmpty();
+        boolean alsoIfPermanent = "member".equals(joinAs);
+        boolean votes = (alsoIfPermanent || "participant".equals(joinAs)) && !permanent.isEmpty();
         if (joinAs != null && !votes && !joinAs.equals("observer")) {
             throw InvalidConfigException.badValue(JOIN_AS, joinAs);
         }
-        if (own == null || (own.votes() ? permanent.isEmpty() || permanent.contains(own.server()) : joinAs == null)) {
+        if (own == null
+                || (own.votes()
+                        ? permanent.isEmpty() || (permanent.contains(own.server()) && !alsoIfPermanent)
+                        : joinAs == null)) {
             return null;
         }
         Member.Role role = votes ? Member.Role.PARTICIPANT : own.role();

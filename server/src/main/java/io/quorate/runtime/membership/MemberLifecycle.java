@@ -140,7 +140,7 @@ public final class MemberLifecycle {
     /// Returns false if the request must be retried.
     private boolean leaveAsObserver(Status now) {
         try {
-            if (settings.temporary() != null
+            if (settings.leavesOnStop()
                     && now.serving()
                     && now.observes(self)
                     && now.config().groups() == null) {
@@ -163,7 +163,7 @@ public final class MemberLifecycle {
         if (isEnsembleStopping(now, stopping)) {
             return true;
         }
-        return switch (StopDecision.of(now.config(), now.inSync(), stopping, self, settings.temporary() != null)) {
+        return switch (StopDecision.of(now.config(), now.inSync(), stopping, self, settings.leavesOnStop())) {
             case STOP -> true;
             case LEAVE -> {
                 temporaryVoters.leave(now);

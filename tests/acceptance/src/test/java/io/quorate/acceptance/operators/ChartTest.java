@@ -151,6 +151,15 @@ final class ChartTest {
                 .matches(claim -> !claim.getMetadata().getName().equals("data"));
     }
 
+    @Test
+    void aGrownReleaseKeepsItsClaimAndItsNewServersJoinForGood(@TempDir Path data) throws Exception {
+        List<JsonNode> documents = render("a", "replicaCount=3,grownFromOne=true");
+        assertThat(servers(documents).getSpec().getVolumeClaimTemplates())
+                .isEqualTo(servers(render("a", "replicaCount=1")).getSpec().getVolumeClaimTemplates());
+        assertThat(config(documents, 2, data).storage().mayStartEmpty()).isFalse();
+        assertThat(documents.toString()).contains("joinAs=member");
+    }
+
     /// Each value has a text of its own, which begins with `my-`.
     @Test
     void theUsualValuesReachValidObjectsOfASubchart(@TempDir Path parent) throws IOException {

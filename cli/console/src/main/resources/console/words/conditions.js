@@ -130,6 +130,18 @@ export const CONDITIONS = {
     '无法选出 leader：除去丢失数据的投票服务器（%s）后，达不到多数派。',
   'Bring their data directories back. If they are lost for good, stop the server with the newest data and run quorate recover there.':
     '恢复它们的数据目录。如果已永久丢失，请停止数据最新的服务器，并在该服务器上运行 quorate recover。',
+  'Start the missing voters (%s): they may have writes that the others lack. If they are lost for good, %s':
+    '启动缺席的投票服务器（%s）：它们可能持有其他服务器没有的写入。如果已永久丢失，请%s',
+  'Servers %s have writes of different histories. Stop the server whose data you need, run quorate recover ZOO_CFG --keep-members there, and start it. The other histories are kept aside, and are no longer served.':
+    '服务器 %s 的写入属于不同的历史。请停止持有所需数据的服务器，在其上运行 quorate recover ZOO_CFG --keep-members，然后启动它。其他历史的文件会保留，但不再对外提供。',
+  'The newest data is in damaged files. To go on from what can be read, %s':
+    '最新的数据位于损坏的文件中。要从仍可读取的部分继续，请%s',
+  'No voter has a history with which it may lead. Bring the data directories back, or %s':
+    '没有投票服务器持有可用于担任 leader 的历史。请恢复数据目录，或%s',
+  'stop server %s, run quorate recover ZOO_CFG --keep-members --allow-empty there, and start it. The ensemble then has no znodes.':
+    '停止服务器 %s，在其上运行 quorate recover ZOO_CFG --keep-members --allow-empty，然后启动它。此后集群中没有任何 znode。',
+  'stop server %s, run quorate recover ZOO_CFG --keep-members there, and start it. Writes after zxid %s are then lost.':
+    '停止服务器 %s，在其上运行 quorate recover ZOO_CFG --keep-members，然后启动它。zxid %s 之后的写入将丢失。',
   'This server has lost its data, and is rejoining.': '该服务器丢失了数据，正在重新加入集群。',
   'This server has damaged files, and is rejoining.': '该服务器有文件损坏，正在重新加入集群。',
   'This server has a history that the ensemble has abandoned, and is rejoining.': '该服务器的历史已被集群放弃，正在重新加入集群。',

@@ -67,6 +67,7 @@ export const ELECTIONS = {
   'its followers have left before the epoch was established': 'epoch 建立之前，follower 已断开',
   'server %s has lost its data since it joined this epoch': '服务器 %s 加入本 epoch 后丢失了数据',
   'leader %s has a history from before the recovery': 'leader %s 的历史早于灾难恢复',
+  'server %s looks for a leader again': '服务器 %s 又在寻找 leader',
   'server %s has %s as its leader': '服务器 %s 的 leader 是 %s',
   'the zxid counter of epoch %d is exhausted': 'epoch %s 的事务编号已用完',
   'its disk does not complete writes': '磁盘无法完成写入',

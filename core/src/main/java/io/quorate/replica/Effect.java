@@ -122,7 +122,7 @@ public sealed interface Effect {
     /// old files, and leave a note for the operator. There is no completion event.
     ///
     /// @param committed the last txn that is known to have been committed
-    /// @param snapshot the zxid of the leader's snapshot
+    /// @param snapshot the zxid of the leader's snapshot; `Zxid.UNKNOWN` if damaged files are set aside
     record KeepLostWrites(Zxid committed, Zxid snapshot) implements StorageCommand {}
 
     /// Replace all data on disk with `tree`.
@@ -207,6 +207,12 @@ public sealed interface Effect {
     ///
     /// @param withoutData the voters that are rejoining, including this one
     record CannotRejoin(List<ServerId> withoutData) implements Report {}
+
+    /// Too few of the voters may vote, and none is awaited. This server accepts the best of their histories.
+    record HistoryChosen(ServerId holder, Zxid last) implements Report {}
+
+    /// @param impasse null if it has ended
+    record ImpasseChanged(@Nullable Impasse impasse) implements Report {}
 
     /// To be kept for the next start. It is no storage command, as it may be written late or never, and must not
     /// delay the log.

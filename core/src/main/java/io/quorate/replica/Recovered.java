@@ -1,6 +1,7 @@
 package io.quorate.replica;
 
 import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnDigest;
@@ -18,6 +19,8 @@ import java.util.Map;
 /// @param peerTxnLimits the maximum txn size of each server; see {@link Effect.SavePeerTxnLimits}
 /// @param progress that of an earlier {@link Effect.Progressed}, not necessarily the last
 /// @param syncsLog false if a power failure may remove txns that were reported as flushed
+/// @param mayStartEmpty false if only the operator may begin a history: `db.autocreate=false`
+/// @param readable the last zxid that can be read in damaged files; otherwise {@link Zxid#ZERO}
 public record Recovered(
         Tree tree,
         List<LoggedTxn> recent,
@@ -29,7 +32,9 @@ public record Recovered(
         Map<ServerId, Integer> peerTxnLimits,
         Roster roster,
         Progress progress,
-        boolean syncsLog) {
+        boolean syncsLog,
+        boolean mayStartEmpty,
+        Zxid readable) {
     public Recovered {
         peerTxnLimits = Map.copyOf(peerTxnLimits);
     }
@@ -58,7 +63,9 @@ public record Recovered(
                 Map.of(),
                 Roster.EMPTY,
                 Progress.NONE,
-                true);
+                true,
+                mayVote,
+                Zxid.ZERO);
     }
 
     public boolean mayVote() {

@@ -8,7 +8,7 @@ public enum Rejoin {
     EMPTY,
     /// Its files are unusable. They stay untouched until a leader admits the server.
     DAMAGED,
-    /// Its history is from before a recovery, which has abandoned it.
+    /// Its history is not the ensemble's: it is foreign, or from before a recovery.
     SUPERSEDED,
     /// Its files are an older copy: another server knows that it had come further.
     OUTDATED

@@ -7,10 +7,13 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.protocol.peer.PeerReport;
+import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 import io.quorate.zab.quorum.TestConfigs;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -240,14 +243,33 @@ final class HealingTest {
         write(3, "/kept");
         lose(2, loss);
         lose(3, loss);
-        ensemble.startCrashedServers();
+        ensemble.start(2);
         ensemble.pass(1000);
         assertThat(ensemble.leader()).isNull();
 
         recoverFrom(1);
 
+        ensemble.passUntilServing(1, 2);
+        ensemble.start(3);
         assertAllHave("/kept");
         assertThat(ensemble.leaderId()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void fiveVotersFormOnTheBestHistoryOnlyWhenTheLastIsPresent(Loss loss) {
+        ensemble = LockstepEnsemble.begun(5, HEALING);
+        write(5, "/earlier");
+        ensemble.kill(1);
+        write(5, "/kept");
+        ensemble.kill(2);
+        List.of(3L, 4L, 5L).forEach(server -> lose(server, loss));
+        ensemble.start(1, 3, 4, 5);
+        ensemble.pass(5000);
+        assertThat(ensemble.leader()).isNull();
+
+        ensemble.start(2);
+        assertAllHave("/kept");
     }
 
     @Test
@@ -332,7 +354,7 @@ final class HealingTest {
     }
 
     @Test
-    void aSurvivorAndASecondHistoryThatIsInUseLeaveEachOtherAlone() {
+    void aSurvivorKeepsItsFilesAndJoinsASecondHistoryThatIsInUse() {
         beginASecondHistory();
         ensemble.kill(2, 3);
         ensemble.sleep(11 * 60_000);
@@ -340,11 +362,25 @@ final class HealingTest {
         ensemble.startAll();
         ensemble.pass(LONG_ENOUGH_MILLIS);
 
-        assertThat(ensemble.serves(1)).isFalse();
-        assertThat(ensemble.tree(1).find("/first")).isNotNull();
-        assertThat(ensemble.tree(ensemble.leaderId()).find("/second")).isNotNull();
+        assertAllHave("/second");
+        assertThat(ensemble.server(1).disk.kept).singleElement().matches(tree -> tree.find("/first") != null);
         assertThat(ensemble.reportsOf(1, Effect.Warning.class))
                 .anyMatch(warning -> warning.message().contains("has another history"));
+    }
+
+    @Test
+    void theOldRecoveryOfAnotherEnsembleDoesNotEndThisHistory() {
+        write(3, "/kept");
+        ensemble.kill(1);
+        TestDisk foreign = ensemble.server(1).disk;
+        foreign.recoverIn(RECOVERED_EPOCH);
+        foreign.progress = Progress.NONE;
+        Set<ServerId> all = ensemble.server(2).disk.roster.formerMembers();
+        foreign.roster = new Roster(RECOVERED_EPOCH, all, Map.of(), birthAt(2) + 1, 0, 0);
+        write(3, "/later");
+        ensemble.start(1);
+        assertAllHave("/later");
+        assertThat(foreign.kept).hasSize(1);
     }
 
     /// Servers 2 and 3 come back empty while server 1 is down. Both histories are in epoch 1.

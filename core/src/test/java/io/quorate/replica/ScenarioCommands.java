@@ -5,8 +5,10 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Requests;
 import io.quorate.zab.quorum.Member;
 import io.quorate.zab.quorum.TestConfigs;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 
@@ -20,6 +22,7 @@ final class ScenarioCommands {
     private static final int LEADER_TIMEOUT_MILLIS = 160;
     private static final int EPHEMERAL = 1;
 
+    private final Map<Long, Runnable> copies = new HashMap<>();
     private final Map<String, TestClient> clients = new TreeMap<>();
     private final ScenarioTranscript transcript = new ScenarioTranscript();
     private TestEnsemble ensemble = new TestEnsemble(1, 1);
@@ -33,6 +36,14 @@ final class ScenarioCommands {
             case "start" -> forEachId(arguments, this::start);
             case "crash" -> forEachId(arguments, this::crash);
             case "wipe" -> forEachId(arguments, id -> ensemble.server(id).disk.wipe());
+            case "copy" ->
+                forEachId(
+                        arguments, id -> copies.put(id, ensemble.server(id).disk.copy()));
+            case "roll-back" ->
+                forEachId(
+                        arguments, id -> Objects.requireNonNull(copies.get(id)).run());
+            case "recover" ->
+                forEachId(arguments, id -> ensemble.server(id).disk.recoverIn(1000));
             case "isolate" -> forEachId(arguments, ensemble::isolate);
             case "freeze" -> forEachId(arguments, id -> ensemble.server(id).freeze());
             case "thaw" -> forEachId(arguments, id -> ensemble.server(id).thaw());

@@ -140,6 +140,8 @@ final class ScenarioTranscript {
                         server,
                         "ends its hold: kept=%d closed=%d resentWrites=%d".formatted(kept, closed, resent));
             case Effect.SaveRejoin(var reason) -> print(Kind.STATES, server, "saves rejoin=" + reason);
+            case Effect.HistoryChosen(var holder, var last) ->
+                print(Kind.STATES, server, "accepts the history of %s up to %s".formatted(holder, last));
             case Effect.SessionExpired _ -> print(Kind.STATES, server, "expires a session");
             default -> {}
         }

@@ -168,8 +168,10 @@ final class TestDisk {
                     none,
                     peerTxnLimits,
                     roster,
-                    Progress.NONE,
-                    true);
+                    progress,
+                    true,
+                    true,
+                    last());
         }
         Rejoin reason = mayVote ? rejoin : Rejoin.EMPTY;
         return new Recovered(
@@ -183,7 +185,9 @@ final class TestDisk {
                 peerTxnLimits,
                 roster,
                 progress,
-                syncsLog);
+                syncsLog,
+                mayVote,
+                Zxid.ZERO);
     }
 
     private Tree tree() {

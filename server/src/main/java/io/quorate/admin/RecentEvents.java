@@ -4,6 +4,7 @@ import io.quorate.admin.conditions.ConditionJson;
 import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
 import io.quorate.replica.Effect;
+import io.quorate.replica.Impasse;
 import io.quorate.replica.Status;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -22,6 +23,7 @@ public final class RecentEvents {
     private final Set<ServerId> known = new HashSet<>();
     private final Set<ServerId> disconnected = new HashSet<>();
     private @Nullable Status last;
+    private volatile @Nullable Impasse impasse;
 
     public RecentEvents() {
         add("start", Sentence.of("The server starts."), new Fields());
@@ -98,6 +100,15 @@ public final class RecentEvents {
     /// Returns the servers that have sent a notification on an election connection that is still open.
     public synchronized List<ServerId> connectedPeers() {
         return known.stream().filter(server -> !disconnected.contains(server)).toList();
+    }
+
+    /// Why the running voters elect no leader; null if no loss of data prevents it.
+    public @Nullable Impasse impasse() {
+        return impasse;
+    }
+
+    public void onImpasse(@Nullable Impasse current) {
+        impasse = current;
     }
 
     private synchronized void add(String kind, Sentence sentence, Fields values) {

@@ -131,7 +131,8 @@ record ServerAssembly(
                 readiness,
                 restorer::onRestored,
                 progress::save,
-                servers -> startup.cannotRejoin(directory, servers));
+                servers -> startup.cannotRejoin(
+                        directory, servers, stats.recentEvents().impasse()));
         EffectExecutor effects = new EffectExecutor(
                 clients,
                 clientPorts.binding(clients),

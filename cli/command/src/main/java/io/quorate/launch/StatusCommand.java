@@ -1,9 +1,11 @@
 package io.quorate.launch;
 
 import io.quorate.admin.conditions.ConditionJson;
+import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.client.ServerAddress;
 import io.quorate.command.ClientOption;
 import io.quorate.command.CommandException;
+import io.quorate.command.PrintableText;
 import io.quorate.command.ServerOption;
 import io.quorate.command.Subcommand;
 import io.quorate.conditions.ConditionQuery;
@@ -84,7 +86,21 @@ public final class StatusCommand extends Subcommand {
         print(replies);
         RunningServer.refusals(replies).forEach(this::warn);
         boolean decided = replies.stream().anyMatch(RunningServer::ordersWrites);
+        if (!decided && !json) {
+            printAdvice(replies, probe);
+        }
         return decided && (!all || areSynchronized(addresses, probe, replies)) ? 0 : 1;
+    }
+
+    /// What the servers without a leader wait for.
+    private void printAdvice(List<RunningServer> replies, Probe probe) {
+        ConditionQuery conditions = new ConditionQuery();
+        replies.stream()
+                .flatMap(server -> ConditionQuery.of(conditions.ask(server, probe)).stream())
+                .filter(condition -> condition.is(ConditionKind.NOT_SERVING))
+                .map(condition -> PrintableText.of(condition.advice().toString()))
+                .distinct()
+                .forEach(this::warn);
     }
 
     private int canStop(ServerName name) throws InterruptedException {

@@ -3,15 +3,19 @@ package io.quorate.recover;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.HistorySummary;
+import io.quorate.protocol.peer.HistorySummary.Origin;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 
 /// What the election port of another member shows.
 ///
-/// @param epoch the epoch of its history; 0 unless it is {@link Kind#WITH_DATA}
+/// @param epoch the epoch of its history; 0 if it reports none
 /// @param last its last zxid; likewise
 /// @param recoveredEpoch the latest recovery that it knows of; 0 if there is none
-record MemberState(ServerId server, Kind kind, long epoch, Zxid last, long recoveredEpoch) {
+record MemberState(ServerId server, Kind kind, long epoch, Zxid last, long recoveredEpoch, Origin origin) {
+    private static final Origin UNKNOWN = new Origin(0, Long.MAX_VALUE);
+
     enum Kind {
         UNREACHABLE,
         /// Its port accepts connections, but does not reply.
@@ -26,7 +30,7 @@ record MemberState(ServerId server, Kind kind, long epoch, Zxid last, long recov
     }
 
     static MemberState of(ServerId server, Kind kind) {
-        return new MemberState(server, kind, 0, Zxid.ZERO, 0);
+        return new MemberState(server, kind, 0, Zxid.ZERO, 0, UNKNOWN);
     }
 
     /// @param reply to a server that is not a member: a looking server then names its own history, not its vote
@@ -34,17 +38,21 @@ record MemberState(ServerId server, Kind kind, long epoch, Zxid last, long recov
         Vote vote = reply.vote();
         long recovered = reply.report().recoveredEpoch();
         boolean isEmpty = vote.zxid().equals(Zxid.UNKNOWN) || (vote.zxid().equals(Zxid.ZERO) && vote.peerEpoch() == 0);
+        HistorySummary history = reply.report().history();
+        Origin origin = history == null ? UNKNOWN : history.origin();
         Kind kind;
         if (reply.state() != ServerState.LOOKING) {
             kind = Kind.LED;
         } else if (reply.report().rejoining() || isEmpty) {
             kind = Kind.WITHOUT_DATA;
         } else if (vote.leader().equals(server)) {
-            return new MemberState(server, Kind.WITH_DATA, vote.peerEpoch(), vote.zxid(), recovered);
+            return new MemberState(server, Kind.WITH_DATA, vote.peerEpoch(), vote.zxid(), recovered, origin);
         } else {
             kind = Kind.UNKNOWN_DATA;
         }
-        return new MemberState(server, kind, 0, Zxid.ZERO, recovered);
+        return history == null
+                ? new MemberState(server, kind, 0, Zxid.ZERO, recovered, origin)
+                : new MemberState(server, kind, history.epoch(), history.last(), recovered, origin);
     }
 
     String description() {
@@ -53,7 +61,9 @@ record MemberState(ServerId server, Kind kind, long epoch, Zxid last, long recov
             case SILENT -> "accepts connections on its election port, but does not reply";
             case LED -> "leads or has a leader";
             case WITH_DATA -> "runs without a leader, with a history up to zxid " + last;
-            case WITHOUT_DATA -> "runs without a leader, and has no data that it may vote with";
+            case WITHOUT_DATA ->
+                "runs without a leader, and has no data that it may vote with"
+                        + (last.equals(Zxid.ZERO) ? "" : "; its files reach zxid " + last);
             case UNKNOWN_DATA -> "runs without a leader, and does not report its history; 'quorate log' shows it there";
         };
     }

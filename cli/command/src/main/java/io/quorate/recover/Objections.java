@@ -38,7 +38,10 @@ final class Objections {
                             + " If it is lost for good, and only a proxy accepts its connections, add --lost "
                             + silent.getFirst() + ".");
         }
-        List<ServerId> withData = new ArrayList<>(idsOf(others, member -> member.kind() == Kind.WITH_DATA));
+        // The operator chooses between two histories, whatever their zxids.
+        Predicate<MemberState> sharesHistory =
+                member -> member.kind() == Kind.WITH_DATA && !member.origin().isForeignTo(own.origin());
+        List<ServerId> withData = new ArrayList<>(idsOf(others, sharesHistory));
         if (mayVote) {
             withData.add(own.server());
             withData.sort(null);
@@ -51,7 +54,7 @@ final class Objections {
                     + " makes a quorum. Start this server. If no leader is elected then, run 'quorate doctor'.");
         }
         return others.stream()
-                .filter(member -> member.kind() == Kind.WITH_DATA && BY_HISTORY.compare(member, own) > 0)
+                .filter(member -> sharesHistory.test(member) && BY_HISTORY.compare(member, own) > 0)
                 .max(BY_HISTORY)
                 .map(newest -> "Server " + newest.server() + " has a newer history: up to zxid " + newest.last()
                         + " in epoch " + newest.epoch() + ", and this one up to " + own.last() + " in epoch "

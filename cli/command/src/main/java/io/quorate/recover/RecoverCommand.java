@@ -50,6 +50,9 @@ public final class RecoverCommand extends Subcommand {
                     + " replacements or damaged servers. Default: it becomes the only voter.")
     private boolean keepsMembers;
 
+    @Option(names = "--allow-empty", description = "If no data can be read on this server, begin without znodes.")
+    private boolean allowsEmpty;
+
     @Option(
             names = "--lost",
             paramLabel = "ID",
@@ -133,8 +136,12 @@ public final class RecoverCommand extends Subcommand {
             throws IOException, InterruptedException {
         ServerConfig.Membership membership = config.membership();
         Zxid last = survivor.history().tree().zxid();
-        if (last.equals(Zxid.ZERO)) {
-            throw noData("no txn can be read in " + config.directories().logs());
+        if (last.equals(Zxid.ZERO) && !allowsEmpty) {
+            List<String> damage = survivor.history().damage();
+            throw noData(
+                    damage.isEmpty()
+                            ? "no txn can be read in " + config.directories().logs()
+                            : damage.getFirst());
         }
         checkStopped(config);
         Set<ServerId> lostIds = lostIds(membership);
@@ -192,7 +199,8 @@ public final class RecoverCommand extends Subcommand {
                 MemberState.Kind.WITH_DATA,
                 survivor.currentEpoch(),
                 survivor.history().tree().zxid(),
-                survivor.recoveredEpoch());
+                survivor.recoveredEpoch(),
+                survivor.origin());
         Optional<String> objection = Objections.to(own, survivor.mayVote(), others, membership.configurations());
         if (objection.isPresent()) {
             throw new CommandException(objection.get()

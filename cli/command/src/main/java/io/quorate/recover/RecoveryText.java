@@ -3,7 +3,7 @@ package io.quorate.recover;
 import io.quorate.command.Sentences;
 import io.quorate.model.ServerId;
 import io.quorate.runtime.configuration.ServerConfig;
-import io.quorate.runtime.survivor.ReadableHistory;
+import io.quorate.runtime.disk.ReadableHistory;
 import io.quorate.runtime.survivor.Survivor;
 import io.quorate.tree.Tree;
 import java.nio.file.Path;
@@ -34,9 +34,12 @@ record RecoveryText(ServerConfig config, Survivor survivor, Consumer<String> say
             say.accept("Its history is from before the recovery in epoch " + survivor.recoveredEpoch()
                     + ". Prefer a server that has taken part in that recovery.");
         } else if (history.damage().isEmpty() && !survivor.mayVote()) {
-            say.accept("It was still getting its data from a leader, so its history may be incomplete.");
+            say.accept("It was rejoining, so its history may be incomplete.");
         }
-        others.forEach(member -> say.accept("Server " + member.server() + " " + member.description() + "."));
+        others.forEach(member -> say.accept("Server " + member.server() + " " + member.description()
+                + (member.origin().isForeignTo(survivor.origin())
+                        ? ". That is another history than this server's, and will be kept aside."
+                        : ".")));
     }
 
     void plan(MembersChange change) {

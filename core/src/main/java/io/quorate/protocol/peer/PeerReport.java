@@ -7,8 +7,8 @@ import io.quorate.protocol.MalformedException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a server tells the others about itself and the ensemble's past. The last two components are a
-/// {@link TaggedFields field} of their own, and the others are encoded as:
+/// What a server tells the others about itself and the ensemble's past. The last three components are
+/// {@link TaggedFields fields} of their own, and the others are encoded as:
 ///
 /// ```
 /// boolean rejoining, long recoveredEpoch, long birthMillis, long memoryLimitBytes, long lastBackupMillis,
@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param outdated whether the sender is rejoining with an older copy of its files, so that it may have accepted a
 ///     higher epoch than they show
 /// @param progress null if the sender does not track it
+/// @param history null if the sender does not report it
 public record PeerReport(
         boolean rejoining,
         long recoveredEpoch,
@@ -32,7 +33,8 @@ public record PeerReport(
         long lastBackupMillis,
         List<ServerId> formerMembers,
         boolean outdated,
-        @Nullable Progress progress) {
+        @Nullable Progress progress,
+        @Nullable HistorySummary history) {
     public static final PeerReport NONE = new PeerReport(false, 0, 0, 0, 0, List.of());
 
     public PeerReport {
@@ -46,10 +48,19 @@ public record PeerReport(
             long memoryLimitBytes,
             long lastBackupMillis,
             List<ServerId> formerMembers) {
-        this(rejoining, recoveredEpoch, birthMillis, memoryLimitBytes, lastBackupMillis, formerMembers, false, null);
+        this(
+                rejoining,
+                recoveredEpoch,
+                birthMillis,
+                memoryLimitBytes,
+                lastBackupMillis,
+                formerMembers,
+                false,
+                null,
+                null);
     }
 
-    public PeerReport with(boolean isOutdated, @Nullable Progress known) {
+    public PeerReport with(boolean isOutdated, @Nullable Progress known, @Nullable HistorySummary own) {
         return new PeerReport(
                 rejoining,
                 recoveredEpoch,
@@ -58,7 +69,8 @@ public record PeerReport(
                 lastBackupMillis,
                 formerMembers,
                 isOutdated,
-                known);
+                known,
+                own);
     }
 
     void write(JuteWriter out) {

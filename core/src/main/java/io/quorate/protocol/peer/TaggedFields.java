@@ -39,7 +39,8 @@ record TaggedFields(
     private static final int REPORT = 6; // PeerReport
     private static final int PROGRESS = 7; // boolean outdated, Progress
     private static final int SNAPSHOT_PART = 8; // SnapshotPart
-    private static final int LAST_TAG = SNAPSHOT_PART;
+    private static final int HISTORY = 9; // HistorySummary, only with PROGRESS
+    private static final int LAST_TAG = HISTORY;
 
     static TaggedFields of(PeerCapabilities capabilities) {
         return of(capabilities, false, PeerReport.NONE);
@@ -88,6 +89,10 @@ record TaggedFields(
         }
         if (!snapshotPart.isEmpty()) {
             writeField(SNAPSHOT_PART, snapshotPart::write, out);
+        }
+        HistorySummary history = report.history();
+        if (history != null) {
+            writeField(HISTORY, history::write, out);
         }
         return out.toByteArray();
     }
@@ -138,6 +143,8 @@ record TaggedFields(
         Set<Feature> features = EnumSet.allOf(Feature.class);
         features.removeIf(feature -> (bits & feature.bit) == 0);
         PeerReport report = valueOr(PeerReport.NONE, values.get(REPORT), PeerReport::read);
+        JuteReader summary = values.get(HISTORY);
+        HistorySummary history = summary == null ? null : HistorySummary.read(summary);
         return new TaggedFields(
                 new PeerCapabilities(
                         features,
@@ -145,7 +152,7 @@ record TaggedFields(
                         valueOr(0, values.get(LEADER_TIMEOUT_MILLIS), JuteReader::readInt),
                         valueOr(0, values.get(GRACE_MILLIS), JuteReader::readInt)),
                 values.containsKey(SUSPECTS_LEADER),
-                valueOr(report, values.get(PROGRESS), in -> report.with(in.readBoolean(), Progress.read(in))),
+                valueOr(report, values.get(PROGRESS), in -> report.with(in.readBoolean(), Progress.read(in), history)),
                 valueOr(SnapshotPart.NONE, values.get(SNAPSHOT_PART), SnapshotPart::read));
     }
 

@@ -33,7 +33,6 @@ import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.PeerTxnLimits;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
-import io.quorate.replica.state.Standing;
 import io.quorate.session.SessionTracker;
 import io.quorate.tree.Applied;
 import io.quorate.tree.Tree;
@@ -58,7 +57,7 @@ public final class Broadcast implements Upstream {
     private final History history;
     private final Membership membership;
     private final PeerTxnLimits peerTxnLimits;
-    private final Standing standing;
+    private final Consumer<Boolean> onBackup;
     private final ReplicaClock clock;
     private final Outbox outbox;
     private final RequestPipeline pipeline;
@@ -94,7 +93,7 @@ public final class Broadcast implements Upstream {
         history = context.history();
         membership = context.membership();
         peerTxnLimits = context.peerTxnLimits();
-        standing = context.standing();
+        onBackup = context::onBackup;
         clock = context.clock();
         outbox = context.outbox();
         this.pipeline = pipeline;
@@ -523,7 +522,7 @@ public final class Broadcast implements Upstream {
         learner.onPingReply();
         if (learner.isBackup()) {
             // A backup sends pings only after it has caught up.
-            standing.onBackup(learner.pingsAnswered() > 1);
+            onBackup.accept(learner.pingsAnswered() > 1);
         }
         touched.forEach(this::touch);
     }

@@ -42,6 +42,7 @@ public final class LeaderLink {
     private final Supplier<LinkId> linkIds;
     private final LearnerRole role;
     private final ServerId leader;
+    private final boolean isRejoining;
     private final LeaderSuspicion suspicion;
     private final Timer redial = new Timer(Timeout.REDIAL);
     private final Timer contact = new Timer(Timeout.LEADER_CONTACT);
@@ -62,6 +63,7 @@ public final class LeaderLink {
         linkIds = context::nextOutgoingLink;
         this.role = role;
         leader = role.master();
+        isRejoining = !context.hasFullVote();
         contact.start(clock.nowNanos(), patienceNanos);
         suspicion = new LeaderSuspicion(context, leader, patienceNanos);
         link = linkIds.get();
@@ -149,11 +151,17 @@ public final class LeaderLink {
     public void onNotification(ServerId from, ElectionNotification notification) {
         suspicion.onNotification(from, notification);
         leaveIfLeaderIsGone();
+        if (upToDate || !from.equals(leader) || !role.knowsLeader()) {
+            return;
+        }
+        // A server that waits for its admission would otherwise wait for `initLimit`.
+        if (isRejoining
+                && notification.state() == ServerState.LOOKING
+                && notification.vote().round() > election.vote().round()) {
+            fail(Sentence.of("server %s looks for a leader again", from));
+        }
         // Only a later epoch counts: the notification of an earlier one may be older than the leader's election.
-        if (!upToDate
-                && from.equals(leader)
-                && role.knowsLeader()
-                && notification.state() == ServerState.FOLLOWING
+        if (notification.state() == ServerState.FOLLOWING
                 && notification.vote().peerEpoch() > history.acceptedEpoch()) {
             fail(Sentence.of(
                     "server %s has %s as its leader", from, notification.vote().leader()));

@@ -46,8 +46,8 @@ public final class Leading implements Role {
     @Override
     public Role enter() {
         outbox.emit(new Effect.StateChanged(ServerState.LEADING, "leading - discovery"));
+        context.standing().setLeading(true);
         if (!context.settings().standalone()) {
-            context.standing().setLeading(true);
             outbox.emit(new Effect.AcceptLearners(true));
         }
         if (!context.settings().service().leaderServes()) {

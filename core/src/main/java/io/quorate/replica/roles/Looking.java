@@ -14,6 +14,7 @@ import io.quorate.replica.clients.RequestPipeline;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.state.VotingState;
 import io.quorate.zab.election.Election;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.timer.Timeout;
@@ -188,9 +189,9 @@ public final class Looking implements Role {
         };
     }
 
-    /// ZooKeeper's leader writes a snapshot before it answers, and a rejoining server waits for its admission.
+    /// ZooKeeper's leader writes a snapshot before it answers, and an abstaining server waits for its admission.
     private boolean answersSoon() {
-        return context.hasFullVote()
+        return !(context.standing().state() instanceof VotingState.Abstaining)
                 && !context.membership().isObserver()
                 && context.peerTxnLimits().hasReported(election.vote().leader());
     }
@@ -269,10 +270,12 @@ public final class Looking implements Role {
     private void lookForLeader() {
         electionConfigs = context.membership().configurations();
         context.standing().setLeading(false);
-        switch (context.standing().right()) {
-            case FULL -> election.lookForLeader(history.lastLogged(), history.currentEpoch(), clock.nowNanos());
-            case SUPPORT -> election.supportRecovery(context.members().recoveredEpoch(), clock.nowNanos());
-            case NONE -> election.lookForLeader(Zxid.UNKNOWN, history.currentEpoch(), clock.nowNanos());
+        switch (context.standing().state()) {
+            case VotingState.Voting ignored ->
+                election.lookForLeader(history.lastLogged(), history.currentEpoch(), clock.nowNanos());
+            case VotingState.Supporting min -> election.support(min.epoch(), min.zxid(), clock.nowNanos());
+            case VotingState.Abstaining ignored ->
+                election.lookForLeader(Zxid.UNKNOWN, history.currentEpoch(), clock.nowNanos());
         }
     }
 

@@ -147,13 +147,16 @@ public final class Replica {
 
     private void finishStep(Role next) {
         transitionTo(next);
+        if (context.standing().checkRollCall()) {
+            transitionTo(Looking.withoutVote(context, pipeline));
+        }
         context.disk().check();
         context.standing().rollbacks().afterStep(role.isBroadcasting(), announceState);
         if (context.memory().review(role.isBroadcasting())) {
             context.standing().publish();
         }
         if (role.isBroadcasting()) {
-            context.standing().announceNews();
+            context.standing().announceChanges();
             reportRestoreResult();
             Tree tree = history.tree();
             if (snapshotSchedule.isDue(tree.zxid(), tree.znodeCount(), history.loggedBytes(), clock.nowNanos())) {
@@ -191,7 +194,7 @@ public final class Replica {
             case Event.SnapshotTaken ignored -> snapshotSchedule.onSnapshotTaken(clock.nowNanos());
             case Event.SessionTerminated(var session) -> pipeline.terminate(session);
             case Event.HandOverRequested(var successor) -> requestHandOver(successor);
-            case Event.BackupTaken ignored -> context.standing().onBackup(false);
+            case Event.BackupTaken ignored -> context.onBackup(false);
             case Event.SettingsReloaded(var settings) -> context.reload(settings, role.isBroadcasting());
             case Event.RestoreRequested(var tree) -> restore(tree);
             case Event.FromLearner(var ignored, PeerMessage.LearnerInfo info) -> onLearnerInfo(info);
@@ -210,7 +213,7 @@ public final class Replica {
         if (context.standing().onNotification(from, notification, role.isBroadcasting())) {
             transitionTo(Looking.withoutVote(context, pipeline));
         }
-        if (context.standing().isForeign(from, notification.report())) {
+        if (context.standing().ignores(from, notification)) {
             return;
         }
         if (role instanceof Looking looking) {
@@ -227,7 +230,7 @@ public final class Replica {
 
     private void onLearnerInfo(PeerMessage.LearnerInfo info) {
         recordTxnLimit(info.server(), info.capabilities());
-        if (context.standing().onReport(info.server(), info.report())) {
+        if (context.standing().onLearnerInfo(info)) {
             transitionTo(Looking.withoutVote(context, pipeline));
         }
     }
@@ -368,7 +371,7 @@ public final class Replica {
 
     /// When the latest backup was taken, in Unix time; 0 if none is known. {@link Effect.SaveRoster} has each change.
     public long lastBackupMillis() {
-        return context.members().lastBackupMillis();
+        return context.reports().lastBackupMillis();
     }
 
     /// The number of watched paths of each connected session. This visits the clients, but not their watches.

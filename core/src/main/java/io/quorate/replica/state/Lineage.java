@@ -1,123 +1,238 @@
 package io.quorate.replica.state;
 
 import io.quorate.model.ServerId;
+import io.quorate.model.Stat;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.HistorySummary;
+import io.quorate.protocol.peer.HistorySummary.Origin;
 import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
+import io.quorate.replica.Rejoin;
+import io.quorate.tree.Tree;
+import io.quorate.tree.Znode;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/// Tells two histories apart by the time at which their first leaders were elected. A majority that has lost its data
-/// begins a second history if it reaches no survivor in time. Epochs and zxids then repeat, so they cannot show it.
-final class Lineage {
-    /// An older second history may be intended, and has writes of its own. It goes on.
-    private static final long MAX_AGE_TO_YIELD_MILLIS = TimeUnit.MINUTES.toMillis(10);
+/// Which history this server has, and which the other members have reported.
+public final class Lineage {
+    /// An older history with writes is taken as intended, and does not stop for the survivor of another one.
+    private static final long PROVISIONAL_MILLIS = TimeUnit.MINUTES.toMillis(10);
+
+    /// Bounds the work for each notification. Any znode from before another history's start is proof enough.
+    private static final int SAMPLED_ZNODES = 16;
 
     private final ServerId self;
+    private final Zxid readable;
     private final History history;
-    private final Members members;
+    private final Membership membership;
+    private final PeerReports reports;
+    private final Marks marks;
     private final ReplicaClock clock;
-    private final Outbox outbox;
 
-    private record LeaderBirth(long millis, Vote vote) {}
-
-    /// The births that members have reported as leaders.
-    private final Map<ServerId, LeaderBirth> leaderBirths = new TreeMap<>();
+    /// The last notification of each other member.
+    private final Map<ServerId, ElectionNotification> notifications = new TreeMap<>();
 
     private boolean isLeading;
-    private long warnedOfBirth;
 
-    Lineage(ServerId self, History history, Members members, ReplicaClock clock, Outbox outbox) {
+    /// @param readable the last zxid that can be read in damaged files
+    Lineage(
+            ServerId self,
+            Zxid readable,
+            History history,
+            Membership membership,
+            PeerReports reports,
+            Marks marks,
+            ReplicaClock clock) {
+        this.marks = marks;
         this.self = self;
+        this.readable = readable;
         this.history = history;
-        this.members = members;
+        this.membership = membership;
+        this.reports = reports;
         this.clock = clock;
-        this.outbox = outbox;
     }
 
-    /// A first leader may fail before a quorum follows it, and the next one has another birth. So a birth is final
-    /// only with a txn.
-    private boolean hasTxns() {
+    // ---- this server's history
+
+    public static Origin originOf(long id, Tree tree) {
+        long oldest = Long.MAX_VALUE;
+        Iterator<Znode> znodes = rootOf(tree).childZnodes().iterator();
+        for (int i = 0; i < SAMPLED_ZNODES && znodes.hasNext(); i++) {
+            long created = znodes.next().stat().ctime();
+            oldest = created > 0 ? Math.min(oldest, created) : oldest;
+        }
+        return new Origin(id, oldest);
+    }
+
+    private static Znode rootOf(Tree tree) {
+        return Objects.requireNonNull(tree.find("/"));
+    }
+
+    HistorySummary summary(VotingState state) {
+        boolean isDamaged = state.reason() == Rejoin.DAMAGED;
+        // A first leader may fail before a quorum follows it, and the next one chooses another id.
+        boolean isFinal = hasTxns()
+                || marks.wasStandalone()
+                || (reports.isFormer(self) && (history.currentEpoch() > 0 || isDamaged))
+                || (isDamaged && readable.isAfter(Zxid.ZERO));
+        Origin origin = originOf(isFinal ? reports.historyId() : 0, history.tree());
+        if (isDamaged) {
+            return new HistorySummary(origin, readable.epoch(), readable, marks.committed(), false, true, true, false);
+        }
+        Stat root = rootOf(history.tree()).stat();
+        boolean isWritten = root.pzxid() > 0 || root.mzxid() > 0 || root.numChildren() > 1;
+        boolean isYoung = Math.abs(clock.wallMillis() - origin.id()) < PROVISIONAL_MILLIS
+                && !state.equals(new VotingState.Voting(true));
+        return new HistorySummary(
+                origin,
+                history.currentEpoch(),
+                history.lastLogged(),
+                Zxid.ZERO,
+                state instanceof VotingState.Voting,
+                false,
+                isWritten,
+                reports.recoveredEpoch() == 0 && (isYoung || !isWritten));
+    }
+
+    boolean hasTxns() {
         return history.lastLogged().isAfter(Zxid.ZERO);
     }
 
-    boolean showsBirth() {
+    /// Whether the report has the id for learners to adopt.
+    boolean offersId() {
         return isLeading || hasTxns();
     }
 
     void setLeading(boolean leading) {
         isLeading = leading;
         if (leading && history.currentEpoch() == 0 && !hasTxns()) {
-            members.setBirthMillis(clock.wallMillis());
-        }
-    }
-
-    /// This server is about to take a leader's history.
-    void onAdmitted(boolean isRejoining) {
-        if (isRejoining || !hasTxns()) {
-            members.setBirthMillis(0);
-        }
-    }
-
-    void onNotification(ServerId member, ElectionNotification notification) {
-        if (notification.state() == ServerState.LEADING && notification.report().birthMillis() != 0) {
-            leaderBirths.put(member, new LeaderBirth(notification.report().birthMillis(), notification.vote()));
-        } else {
-            leaderBirths.remove(member);
+            reports.setHistoryId(clock.wallMillis());
         }
     }
 
     /// This server has the history of `leader`. A report from before both the first txn and this epoch may be of an
     /// attempt that has failed.
-    void adoptBirthOf(ServerId leader) {
-        LeaderBirth birth = leaderBirths.get(leader);
-        if (birth != null
-                && (birth.vote().zxid().isAfter(Zxid.ZERO) || birth.vote().peerEpoch() == history.currentEpoch())) {
-            members.setBirthMillis(birth.millis());
+    void adoptIdOf(ServerId leader) {
+        ElectionNotification last = notifications.get(leader);
+        if (last != null
+                && last.state() == ServerState.LEADING
+                && last.report().birthMillis() != 0
+                && (last.vote().zxid().isAfter(Zxid.ZERO) || last.vote().peerEpoch() == history.currentEpoch())) {
+            reports.setHistoryId(last.report().birthMillis());
         }
     }
 
-    /// Whether this server's history was begun by mistake a moment ago, as the sender is a survivor of the true one.
-    boolean mustYieldTo(ElectionNotification notification) {
-        return differsFrom(notification.report())
-                && notification.state() == ServerState.LOOKING
-                && notification.report().birthMillis() < members.birthMillis()
-                && history.currentEpoch() > 0
-                && !isFailedFirstLeader(notification.report())
-                && clock.wallMillis() - members.birthMillis() < MAX_AGE_TO_YIELD_MILLIS;
+    /// This server takes the history of `leader`, and has none of its own.
+    void beginWithIdOf(@Nullable ServerId leader) {
+        ElectionNotification last = leader == null ? null : notifications.get(leader);
+        HistorySummary theirs = last == null ? null : last.report().history();
+        reports.setHistoryId(theirs == null ? 0 : theirs.origin().id());
     }
 
-    /// Such a server has an epoch and a birth, but has never been part of a quorum. If the next leader's clock is
-    /// behind, the ensemble's history looks older than that birth.
-    private boolean isFailedFirstLeader(PeerReport theirs) {
-        return !hasTxns() && !members.isFormer(self) && !theirs.formerMembers().contains(self);
+    // ---- the histories of the others
+
+    void onNotification(ServerId member, ElectionNotification notification) {
+        notifications.keySet().removeIf(server -> membership.configurations().member(server) == null);
+        notifications.put(member, notification);
     }
 
-    /// Whether the sender has another history, so that an election with it would overwrite one of the two.
-    boolean isForeign(ServerId from, PeerReport report) {
-        boolean foreign = hasTxns() && differsFrom(report);
-        if (foreign && warnedOfBirth != report.birthMillis()) {
-            warnedOfBirth = report.birthMillis();
-            outbox.warn(
-                    ("Server %s has another history: it began %d minutes ago, this server's %d. Neither follows the other."
-                                    + " Move version-2 aside on the servers whose data you do not need, or run `quorate recover` on one whose data you need")
-                            .formatted(from, minutesSince(report.birthMillis()), minutesSince(members.birthMillis())));
+    /// The election is over, so the histories that it has shown are out of date.
+    void onSynchronized() {
+        notifications.values().removeIf(last -> last.state() == ServerState.LOOKING);
+    }
+
+    /// Null if unknown. ZooKeeper and earlier releases send no summary, but their vote is at least their history.
+    @Nullable
+    HistorySummary summaryOf(@Nullable ServerId member) {
+        ElectionNotification last = member == null ? null : notifications.get(member);
+        if (last == null || last.report().history() != null) {
+            return last == null ? null : summaryIn(last.report());
         }
-        return foreign;
+        Vote vote = last.vote();
+        Origin origin = new Origin(last.report().birthMillis(), last.report().birthMillis() == 0 ? Long.MAX_VALUE : 0);
+        return last.report().rejoining() || vote.zxid().equals(Zxid.UNKNOWN)
+                ? null
+                : new HistorySummary(
+                        origin,
+                        vote.peerEpoch(),
+                        vote.zxid(),
+                        Zxid.ZERO,
+                        true,
+                        false,
+                        vote.zxid().isAfter(Zxid.ZERO),
+                        true);
     }
 
-    private long minutesSince(long wallMillis) {
-        return TimeUnit.MILLISECONDS.toMinutes(clock.wallMillis() - wallMillis);
+    /// A common epoch proves a common history, whatever a wrong clock has put into its znodes.
+    @Nullable
+    HistorySummary summaryIn(PeerReport report) {
+        HistorySummary theirs = report.history();
+        return theirs != null && marks.sharesAnEpochWith(report.progress())
+                ? theirs.withOrigin(originOf(reports.historyId(), history.tree()))
+                : theirs;
     }
 
-    /// A recovery decides between two histories.
-    private boolean differsFrom(PeerReport report) {
-        return members.recoveredEpoch() == 0
-                && members.birthMillis() != 0
-                && report.birthMillis() != 0
-                && report.birthMillis() != members.birthMillis();
+    /// A recovery also decides between two histories. But if a server with this id has taken part in a foreign one,
+    /// that was in another ensemble. An empty server may have passed it on.
+    boolean isAboutOwnHistory(PeerReport theirs, boolean isForeign) {
+        if (theirs.recoveredEpoch() <= history.currentEpoch()) {
+            return !isForeign;
+        }
+        HistorySummary theirHistory = theirs.history();
+        boolean isPassedOn = hasTxns() && theirHistory != null && theirHistory.epoch() == 0;
+        return !((isForeign || isPassedOn) && theirs.formerMembers().contains(self));
+    }
+
+    /// Whether a quorum leads or follows with such a history.
+    boolean isServedByQuorum(Predicate<HistorySummary> matches) {
+        List<ServerId> servers = new ArrayList<>();
+        notifications.forEach((member, last) -> {
+            HistorySummary theirs = summaryOf(member);
+            if (last.state() != ServerState.LOOKING && theirs != null && theirs.votes() && matches.test(theirs)) {
+                servers.add(member);
+            }
+        });
+        return membership.configurations().isQuorum(servers);
+    }
+
+    /// A voter with another list of voters does not count: one on its list may have a better history.
+    ///
+    /// @param isGone does not apply to a damaged voter, which exits while it waits
+    RollCall rollCall(HistorySummary own, PeerReport ownReport, Predicate<ServerId> isGone) {
+        List<RollCall.Answer> answers = new ArrayList<>();
+        boolean missesWrites = false;
+        for (ServerId voter : membership.configurations().voterIds()) {
+            ElectionNotification last = notifications.get(voter);
+            HistorySummary theirs = summaryOf(voter);
+            if (voter.equals(self)) {
+                answers.add(new RollCall.Answer(self, own, ownReport));
+            } else if (last != null
+                    && theirs != null
+                    && last.state() == ServerState.LOOKING
+                    && (theirs.damaged() || !isGone.test(voter))
+                    && membership.hasVotersOf(last.config())) {
+                answers.add(new RollCall.Answer(voter, theirs, last.report()));
+            } else {
+                missesWrites |= theirs != null && theirs.written();
+            }
+        }
+        return new RollCall(membership.configurations(), answers, reports.recoveredEpoch(), missesWrites);
+    }
+
+    /// Whether all known servers vote, with the history `own`. That is the usual case, and cheaper than a roll call.
+    boolean isUndisputed(HistorySummary own) {
+        return own.votes()
+                && notifications.keySet().stream()
+                        .map(this::summaryOf)
+                        .allMatch(theirs -> theirs == null || (theirs.votes() && !theirs.isForeignTo(own)));
     }
 }

@@ -6,10 +6,13 @@ import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.peer.Progress.EpochStart;
 import io.quorate.protocol.peer.Progress.Mark;
 import io.quorate.replica.Recovered;
+import io.quorate.replica.Rejoin;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// How far each server has come. The others' marks of this server show whether its files are an older copy. Its own
 /// mark shows whether a leader lacks committed txns. Marks contain only what is committed and durable, so neither a
@@ -21,7 +24,7 @@ final class Marks {
     private final ServerId self;
     private final History history;
     private final Membership membership;
-    private final Members members;
+    private final PeerReports reports;
     private final boolean syncsLog;
     private final Map<ServerId, Mark> marks = new TreeMap<>();
     /// The epochs in each member's last report.
@@ -33,28 +36,47 @@ final class Marks {
     private Mark accounted;
 
     private boolean hasJoined;
+    private final boolean wasStandalone;
+
+    /// Whether the own mark is of damaged files, which are not loaded.
+    private boolean isDamaged;
 
     /// Whether the own mark is of this process. One from disk may be older than the others' mark of this server.
     private boolean isOwnCurrent;
 
-    Marks(ServerId self, Recovered recovered, History history, Membership membership, Members members) {
+    Marks(ServerId self, Recovered recovered, History history, Membership membership, PeerReports reports) {
         this.self = self;
         this.history = history;
         this.membership = membership;
-        this.members = members;
+        this.reports = reports;
         syncsLog = recovered.syncsLog();
+        isDamaged = recovered.rejoin() == Rejoin.DAMAGED;
         // Otherwise the progress is left over from a history that is gone, or that an operator has shortened.
-        if (history.currentEpoch() > 0 && !recovered.declaredNew()) {
+        if ((history.currentEpoch() > 0 || isDamaged) && !recovered.declaredNew()) {
             marks.putAll(recovered.progress().marks());
             epochs = recovered.progress().epochs().stream()
-                    .filter(start -> start.epoch() <= history.currentEpoch())
+                    .filter(start -> start.epoch() <= history.currentEpoch() || isDamaged)
                     .toList();
         }
+        Zxid end = end();
+        // A standalone server has committed its whole log. Only a standalone ZooKeeper has txns in epoch 0.
+        wasStandalone = marks.containsValue(standaloneMark()) || (end.epoch() == 0 && !end.isEpochStart());
+        if (wasStandalone) {
+            marks.clear();
+            marks.put(self, new Mark(end, 0));
+        }
+        marks.values().removeIf(mark -> mark.zxid().counter() > Zxid.LAST_COUNTER);
         // In a directory that was copied from another server, the roster has that server's time.
-        long joined = members.joinedMillis();
-        accounted = new Mark(
-                Zxid.max(history.lastLogged(), Zxid.startOf(history.currentEpoch())),
-                joined == 0 ? 0 : Math.max(joined, own().joinedMillis()));
+        long joined = reports.joinedMillis();
+        accounted = new Mark(end, joined == 0 ? 0 : Math.max(joined, own().joinedMillis()));
+    }
+
+    boolean wasStandalone() {
+        return wasStandalone;
+    }
+
+    private Zxid end() {
+        return Zxid.max(history.lastLogged(), Zxid.startOf(history.currentEpoch()));
     }
 
     private Mark own() {
@@ -63,6 +85,15 @@ final class Marks {
 
     Progress toSave() {
         return new Progress(marks, epochs);
+    }
+
+    /// One mark covers the whole epoch, so that a standalone server saves no further one.
+    Progress toSaveAsStandalone() {
+        return new Progress(Map.of(self, standaloneMark()), epochs);
+    }
+
+    private Mark standaloneMark() {
+        return new Mark(new Zxid(Zxid.startOf(history.currentEpoch() + 1).value() - 1), 0);
     }
 
     Progress toReport() {
@@ -83,6 +114,10 @@ final class Marks {
         marks.keySet().removeIf(server -> membership.configurations().member(server) == null);
         Mark mark = theirs.marks().get(member);
         return mark != null && membership.configurations().isVoter(member) && !mark.equals(marks.put(member, mark));
+    }
+
+    boolean sharesAnEpochWith(@Nullable Progress theirs) {
+        return theirs != null && !Collections.disjoint(epochs, theirs.epochs());
     }
 
     /// Whether this server had come further than its files show. True only once for each mark.
@@ -110,12 +145,13 @@ final class Marks {
     void onJoining(long wallMillis) {
         if (!hasJoined) {
             hasJoined = true;
-            members.setJoinedMillis(Math.max(wallMillis, accounted.joinedMillis() + 1));
+            reports.setJoinedMillis(Math.max(wallMillis, accounted.joinedMillis() + 1));
         }
     }
 
     /// This server has the history of `leader`, or has established an epoch itself.
     void onSynchronized(ServerId leader, long wallMillis) {
+        account(new Mark(end(), 0));
         if (leader.equals(self)) {
             List<EpochStart> next = new ArrayList<>(epochs);
             next.add(new EpochStart(history.currentEpoch(), history.lastLogged(), wallMillis));
@@ -143,7 +179,7 @@ final class Marks {
             return false;
         }
         isOwnCurrent = true;
-        marks.put(self, new Mark(reached, members.joinedMillis()));
+        marks.put(self, new Mark(reached, reports.joinedMillis()));
         account(own());
         return true;
     }
@@ -152,12 +188,20 @@ final class Marks {
     void forgetOwnHistory() {
         marks.remove(self);
         epochs = List.of();
+        isDamaged = false;
+    }
+
+    void forgetOthers() {
+        marks.keySet().retainAll(List.of(self));
     }
 
     /// The last txn of this history that is known to be committed; {@link Zxid#ZERO} if there is none.
     Zxid committed() {
         Zxid mark = own().zxid();
         Zxid last = history.lastLogged();
+        if (isDamaged) {
+            return mark.isEpochStart() ? Zxid.ZERO : mark;
+        }
         if (mark.epoch() != history.currentEpoch() || (mark.isAfter(last) && !mark.isEpochStart())) {
             return Zxid.ZERO;
         }

@@ -148,6 +148,18 @@ public final class Membership {
         }
     }
 
+    /// Whether every voter in another server's configuration is a voter here too.
+    boolean hasVotersOf(String text) {
+        try {
+            return text.isEmpty()
+                    || configurations
+                            .voterIds()
+                            .containsAll(ConfigLines.parse(text).voterIds());
+        } catch (MalformedConfigException e) {
+            return false;
+        }
+    }
+
     private void update(Configurations next) {
         // A standalone server keeps no dynamic configuration.
         if (settings.membership().reconfigurable() && !settings.standalone() && !next.equals(configurations)) {

@@ -36,6 +36,7 @@ public final class Rollbacks {
     private final ReplicaClock clock;
     private final Outbox outbox;
     private final Runnable updateReport;
+    private final boolean heals;
     private final boolean isEnabled;
     private long announceNanos;
 
@@ -49,7 +50,7 @@ public final class Rollbacks {
     private final Timer savePause = new Timer(Timeout.MARKS_SAVE);
     private final Timer announcePause = new Timer(Timeout.MARKS_ANNOUNCE);
     private boolean hasRefusedTruncation;
-    private boolean hasRequestedSnapshot;
+    private boolean isCommittedMissing;
 
     /// The member whose last notification had a new mark, and has not been answered yet.
     private @Nullable ServerId unanswered;
@@ -68,7 +69,8 @@ public final class Rollbacks {
         this.clock = clock;
         this.outbox = outbox;
         this.updateReport = updateReport;
-        isEnabled = settings.guards().healsFromPeers() && !settings.standalone();
+        heals = settings.guards().healsFromPeers();
+        isEnabled = heals && !settings.standalone();
         setHeartbeat(settings.failover());
     }
 
@@ -145,28 +147,40 @@ public final class Rollbacks {
                 : Long.MAX_VALUE;
     }
 
-    void onSynchronized(ServerId leader) {
-        hasRefusedTruncation = false;
-        hasRequestedSnapshot = false;
+    void onJoining() {
         if (isEnabled) {
+            marks.onJoining(clock.wallMillis());
+        }
+    }
+
+    void onSynchronized() {
+        ServerId leader = election.leader();
+        hasRefusedTruncation = false;
+        if (heals && leader != null) {
             marks.onSynchronized(leader, clock.wallMillis());
+            if (!isEnabled) {
+                outbox.emit(new Effect.Progressed(marks.toSaveAsStandalone()));
+            }
         }
     }
 
     // ---- lost writes
 
-    /// The ACKEPOCH of a learner whose leader lacks committed txns; null for any other learner. It asks for a
+    /// The ACKEPOCH of a learner that has diverged, or whose leader lacks committed txns; otherwise null. It asks for a
     /// snapshot, which replaces the files without changing them: each leader answers the start of a later epoch
     /// with one. Unlike an empty ACKEPOCH, it counts for the leader's quorum.
-    public @Nullable AckEpoch snapshotRequest(OptionalLong currentEpoch) {
-        ServerId leader = election.leader();
-        hasRequestedSnapshot =
-                isEnabled && (hasRefusedTruncation || (leader != null && marks.isCommittedMissingOn(leader)));
-        return hasRequestedSnapshot
+    public @Nullable AckEpoch snapshotRequest(OptionalLong currentEpoch, boolean hasDiverged) {
+        isCommittedMissing = leaderLacksCommitted();
+        return isCommittedMissing || hasDiverged
                 ? new AckEpoch(
                         Zxid.startOf(history.acceptedEpoch() + 1),
                         currentEpoch.isPresent() ? OptionalLong.of(0) : currentEpoch)
                 : null;
+    }
+
+    private boolean leaderLacksCommitted() {
+        ServerId leader = election.leader();
+        return isEnabled && (hasRefusedTruncation || (leader != null && marks.isCommittedMissingOn(leader)));
     }
 
     /// Whether a truncation after `end` would delete committed txns. If so, the learner must reconnect.
@@ -182,11 +196,16 @@ public final class Rollbacks {
         return isEnabled && committed.isAfter(leadersEnd) && committed.epoch() < history.acceptedEpoch();
     }
 
-    /// Call before a leader's snapshot is installed.
-    public void onSnapshot(Zxid zxid) {
+    /// See {@link Standing#abandonHistory}.
+    void keepIfLost(Zxid snapshot) {
         Zxid committed = marks.committed();
-        if (committed.isAfter(Zxid.ZERO) && (hasRequestedSnapshot || lacksCommitted(zxid))) {
-            outbox.emit(new Effect.KeepLostWrites(committed, zxid));
+        boolean isDamaged = snapshot.equals(Zxid.UNKNOWN);
+        boolean isLost = committed.isAfter(Zxid.ZERO)
+                && (isDamaged ? leaderLacksCommitted() : isCommittedMissing || lacksCommitted(snapshot));
+        if (isLost) {
+            outbox.emit(new Effect.KeepLostWrites(committed, snapshot));
+        }
+        if (isLost || isDamaged) {
             forgetOwnHistory();
         }
     }

@@ -31,7 +31,7 @@ public final class ServerContext {
     private final Election election;
     private final Membership membership;
     private final PeerTxnLimits peerTxnLimits;
-    private final Members members;
+    private final PeerReports reports;
     private final TreeMemory memory;
     private final Standing standing;
     private final Oracle oracle;
@@ -65,11 +65,10 @@ public final class ServerContext {
         election = new Election(
                 settings.self(), configurations, backoff, settings.txns().maxReadBytes(), outbox);
         membership = new Membership(settings, history, election, clock, outbox, configurations);
-        members = new Members(settings, recovered, membership, outbox);
-        memory = new TreeMemory(settings, history, membership, members, clock);
+        reports = new PeerReports(settings, recovered, membership, outbox);
+        memory = new TreeMemory(settings, history, membership, reports, clock);
         localSessions = new LocalSessions(settings.tickMillis());
-        standing =
-                new Standing(settings, recovered, history, membership, members, localSessions, election, clock, outbox);
+        standing = new Standing(this, recovered);
         oracle = new Oracle(settings.self(), membership, clock, outbox);
         disk = new DiskWatchdog(this::settings, history, clock, outbox);
         listening = new ListeningTime(settings.failover(), clock, disk);
@@ -134,8 +133,8 @@ public final class ServerContext {
         return memory;
     }
 
-    public Members members() {
-        return members;
+    public PeerReports reports() {
+        return reports;
     }
 
     public Standing standing() {
@@ -172,7 +171,14 @@ public final class ServerContext {
 
     /// Whether this server has everything that it has acknowledged, so that it may vote and lead.
     public boolean hasFullVote() {
-        return standing.right() == Standing.Right.FULL;
+        return standing.state() instanceof VotingState.Voting;
+    }
+
+    /// See {@link PeerReports#onBackup}.
+    public void onBackup(boolean isRepeated) {
+        if (reports.onBackup(isRepeated, clock.wallMillis())) {
+            standing.publish();
+        }
     }
 
     public void markSynchronized() {

@@ -3,59 +3,36 @@ package io.quorate.replica.state;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.HistorySummary;
+import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.Progress;
-import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
+import io.quorate.replica.Impasse;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.Rejoining;
 import io.quorate.replica.Settings;
+import io.quorate.replica.state.VotingState.Abstaining;
+import io.quorate.replica.state.VotingState.Supporting;
+import io.quorate.replica.state.VotingState.Voting;
 import io.quorate.session.LocalSessions;
 import io.quorate.zab.election.Election;
 import io.quorate.zab.quorum.Configurations;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Whether this server may vote. It loses that right with its data, and regains it with a leader's history. The
-/// argument is in `docs/decisions/healing.md`.
-///
-/// | the right is | when | see |
-/// | --- | --- | --- |
-/// | lost | its files are damaged or missing at the start, or it was rejoining before | {@link Recovered#rejoin} |
-/// | lost | it is empty but known as a former member, or has missed a recovery | {@link #checkOwnHistory} |
-/// | lost | another server knows a later state of it | {@link #checkOwnMark} |
-/// | lost | it has begun a second history beside an older one | {@link Lineage#mustYieldTo} |
-/// | limited | it has lost it, but has acknowledged nothing since the latest recovery | {@link Right#SUPPORT} |
-/// | regained | it has a leader's history and epoch on disk | {@link #onSynchronized} |
-/// | regained | it has an older copy, all voters are looking, and too few may vote | {@link
-/// #voteIfNoBetterHistoryCanCome} |
-///
-/// An empty or older directory keeps the right if the operator has declared it new, or if another voter is in every
-/// quorum, unless it has missed a recovery.
+/// Keeps this server's {@link VotingState}, which has the table of transitions, and reports it to the others.
 ///
 /// A vote counts only if the server is also a voter of the active or the proposed configuration, so never that of an
 /// observer. `Eligibility` and `VoteOrder` decide who can be elected.
 public final class Standing {
-    public enum Right {
-        /// It votes, and may lead.
-        FULL,
-        /// It is rejoining, but has acknowledged nothing since the latest recovery. So it can vote for a server of
-        /// the recovered history.
-        SUPPORT,
-        NONE
-    }
-
-    /// Each new time is written to disk on every voter, so a backup that keeps following counts only this often.
-    private static final long FOLLOWING_BACKUP_MILLIS = TimeUnit.MINUTES.toMillis(1);
-
     private final ServerId self;
     private final History history;
     private final Membership membership;
-    private final Members members;
+    private final PeerReports reports;
     private final LocalSessions localSessions;
     private final Lineage lineage;
     private final Marks marks;
@@ -63,260 +40,336 @@ public final class Standing {
     private final Election election;
     private final ReplicaClock clock;
     private final Outbox outbox;
-    private final boolean declaredNew;
+    private final boolean mayStartEmpty;
     private final boolean usesObserverMasters;
-    /// The members whose last notification was a vote.
-    private final Set<ServerId> looking = new TreeSet<>();
 
-    private Rejoin reason;
-    private Right right;
+    private VotingState state;
+    private @Nullable Impasse impasse;
     private PeerReport report = PeerReport.NONE;
-    private boolean hasNews;
+    private boolean isUnannounced;
 
-    /// The configurations for which this server has last listed itself as a former member, if it votes in them.
-    private @Nullable Configurations enrolledIn;
-
-    Standing(
-            Settings settings,
-            Recovered recovered,
-            History history,
-            Membership membership,
-            Members members,
-            LocalSessions localSessions,
-            Election election,
-            ReplicaClock clock,
-            Outbox outbox) {
+    /// @param context has all parts but this one
+    Standing(ServerContext context, Recovered recovered) {
+        Settings settings = context.settings();
         self = settings.self();
-        this.history = history;
-        this.membership = membership;
-        this.members = members;
-        this.localSessions = localSessions;
+        history = context.history();
+        membership = context.membership();
+        reports = context.reports();
+        localSessions = context.localSessions();
+        election = context.election();
+        clock = context.clock();
+        outbox = context.outbox();
+        mayStartEmpty = recovered.mayStartEmpty();
         usesObserverMasters = settings.membership().observers().masters();
-        this.election = election;
-        this.clock = clock;
-        this.outbox = outbox;
-        lineage = new Lineage(self, history, members, clock, outbox);
-        marks = new Marks(self, recovered, history, membership, members);
-        rollbacks = new Rollbacks(settings, marks, history, election, clock, outbox, this::updateRight);
-        if (recovered.rejoin() == Rejoin.SUPERSEDED) {
-            marks.forgetOwnHistory();
-        }
-        declaredNew = recovered.declaredNew();
-        reason = recovered.rejoin();
-        // A server that had synchronized since the recovery would be a former member in its own roster.
-        boolean wasSupporter = members.recoveredEpoch() > 0 && reason != Rejoin.DAMAGED;
-        right = wasSupporter ? Right.SUPPORT : Right.NONE;
-        updateRight();
+        marks = new Marks(self, recovered, history, membership, reports);
+        lineage = new Lineage(self, recovered.readable(), history, membership, reports, marks, clock);
+        state = initialState(recovered, reports.recoveredEpoch());
+        rollbacks = new Rollbacks(settings, marks, history, election, clock, outbox, this::updateReport);
+        updateReport();
     }
 
-    public Right right() {
-        return right;
+    /// A server that had synchronized since the recovery would be a former member in its own roster.
+    private static VotingState initialState(Recovered recovered, long recoveredEpoch) {
+        if (recovered.mayVote()) {
+            return new Voting(recovered.declaredNew());
+        }
+        return recoveredEpoch > 0 && recovered.rejoin() != Rejoin.DAMAGED
+                ? new Supporting(recovered.rejoin(), recoveredEpoch, Zxid.ZERO, List.of())
+                : new Abstaining(recovered.rejoin());
+    }
+
+    public VotingState state() {
+        return state;
     }
 
     public Rollbacks rollbacks() {
         return rollbacks;
     }
 
-    /// What this server tells the others.
-    public PeerReport report() {
-        return report;
-    }
+    // ---- losing the vote
 
-    /// Learns from another server's notification, and returns the same as {@link #onReport}.
-    ///
     /// @param isBroadcasting whether this server has the history of its leader
+    /// @return whether the state has changed, so that the server must look for a leader again
     public boolean onNotification(ServerId from, ElectionNotification notification, boolean isBroadcasting) {
-        if (membership.configurations().member(from) != null) {
+        if (isOtherMember(from)) {
             lineage.onNotification(from, notification);
             if (isBroadcasting && from.equals(election.leader()) && knowsItsLeader()) {
-                lineage.adoptBirthOf(from);
+                lineage.adoptIdOf(from);
             }
-            if (reason == Rejoin.NONE && !declaredNew && lineage.mustYieldTo(notification)) {
-                begin(
-                        Rejoin.SUPERSEDED,
-                        "Server %s has an older history, which this server had lost when it began its own"
-                                .formatted(from));
+        }
+        return onReport(from, notification.report(), lineage.summaryOf(from));
+    }
+
+    /// Like {@link #onNotification}.
+    public boolean onLearnerInfo(PeerMessage.LearnerInfo info) {
+        return onReport(info.server(), info.report(), lineage.summaryIn(info.report()));
+    }
+
+    private boolean onReport(ServerId from, PeerReport theirs, @Nullable HistorySummary theirHistory) {
+        VotingState before = state;
+        boolean isForeign = isForeign(theirHistory);
+        reports.onReport(from, theirs, clock.wallMillis());
+        if (rollbacks.isEnabled() && isOtherMember(from)) {
+            if (lineage.isAboutOwnHistory(theirs, isForeign)) {
+                reports.onRoster(from, theirs);
             }
-            if (notification.state() == ServerState.LOOKING) {
-                looking.add(from);
+            checkRoster(from);
+            Progress progress = theirs.progress();
+            if (isForeign) {
+                // Its marks are of other servers with the same ids.
+                rollbacks.onReport(from, progress == null ? null : new Progress(Map.of(), progress.epochs()));
+                checkLineage(from, Objects.requireNonNull(theirHistory), theirs.recoveredEpoch());
             } else {
-                looking.remove(from);
-            }
-        }
-        boolean hasChanged = onReport(from, notification.report());
-        return voteIfNoBetterHistoryCanCome() || hasChanged;
-    }
-
-    /// If the voters that are not rejoining are no quorum, the operator has probably restored all servers, from copies
-    /// of different moments. Once each voter takes part in the election, waiting cannot bring a better history.
-    private boolean voteIfNoBetterHistoryCanCome() {
-        if (reason != Rejoin.OUTDATED || !election.isSearching() || !history.isIdle() || !isWaitingInVain()) {
-            return false;
-        }
-        reason = Rejoin.NONE;
-        outbox.emit(new Effect.SaveRejoin(Rejoin.NONE));
-        outbox.warn("All voters are present, and too many have gone back in time to do without them. This server votes"
-                + " again; writes that none of them has are lost");
-        publish();
-        return true;
-    }
-
-    private boolean isWaitingInVain() {
-        return rejoining(false).lacksQuorum()
-                && membership.config().voterIds().stream()
-                        .allMatch(voter -> voter.equals(self) || looking.contains(voter));
-    }
-
-    /// Whether the sender has another history than this server, so that its notification must be ignored.
-    public boolean isForeign(ServerId from, PeerReport theirs) {
-        return reason == Rejoin.NONE && lineage.isForeign(from, theirs);
-    }
-
-    /// This server begins to lead, or to look for a leader.
-    public void setLeading(boolean leading) {
-        lineage.setLeading(leading);
-        if (leading) {
-            onJoining();
-        }
-        publish();
-    }
-
-    /// Learns from another server's report.
-    ///
-    /// @return whether the right to vote has changed, so that the server must look for a leader again
-    public boolean onReport(ServerId from, PeerReport theirs) {
-        Right before = right;
-        members.onReport(from, theirs);
-        if (membership.configurations().member(from) != null) {
-            members.onBackup(theirs.lastBackupMillis(), clock.wallMillis());
-        }
-        if (reason == Rejoin.NONE || reason == Rejoin.OUTDATED) {
-            checkOwnHistory(from);
-        }
-        if (rollbacks.isEnabled()
-                && !from.equals(self)
-                && membership.configurations().member(from) != null
-                && !isForeign(from, theirs)) {
-            rollbacks.onReport(from, theirs.progress());
-            if (!rollbacks.isBroadcasting()) {
-                checkOwnMark(from, theirs.progress());
+                rollbacks.onReport(from, progress);
+                checkOwnMark(from, progress);
             }
         }
         publish();
-        return right != before;
+        return !state.equals(before);
     }
 
-    /// A backup has everything that this server has committed.
-    ///
-    /// @param isRepeated whether it keeps following, and has been counted before
-    public void onBackup(boolean isRepeated) {
-        if (!isRepeated || Math.abs(clock.wallMillis() - members.lastBackupMillis()) >= FOLLOWING_BACKUP_MILLIS) {
-            members.onBackup(clock.wallMillis(), clock.wallMillis());
-            publish();
-        }
-    }
-
-    /// Call after the marker is saved: the next start ignores a roster that does not fit the history of a voting
-    /// server.
-    public void publish() {
-        members.save();
-        updateRight();
-    }
-
-    private void checkOwnHistory(ServerId from) {
-        boolean isEmpty = history.currentEpoch() == 0 && history.lastLogged().equals(Zxid.ZERO);
-        if (history.currentEpoch() < members.recoveredEpoch()) {
-            begin(
-                    isEmpty ? Rejoin.EMPTY : Rejoin.SUPERSEDED,
-                    "Server %s reports a recovery in epoch %d, in which this server has not taken part"
-                            .formatted(from, members.recoveredEpoch()));
-        } else if (isEmpty && !declaredNew && members.isFormer(self) && mayHoldTheOnlyCopy()) {
-            begin(Rejoin.EMPTY, "Server %s knows this server as a former member, but its data is gone".formatted(from));
+    private void checkRoster(ServerId from) {
+        boolean isEmpty = history.currentEpoch() == 0 && !lineage.hasTxns();
+        if (lineage.summary(state).epoch() < reports.recoveredEpoch()) {
+            // The operator has accepted the loss of its last txns.
+            rollbacks.forgetOwnHistory();
+            if (state instanceof Voting || state.reason() == Rejoin.OUTDATED) {
+                abstain(
+                        isEmpty ? Rejoin.EMPTY : Rejoin.SUPERSEDED,
+                        "Server %s reports a recovery in epoch %d, in which this server has not taken part"
+                                .formatted(from, reports.recoveredEpoch()));
+            }
+        } else if (isEmpty && reports.isFormer(self) && mayLoseWrites()) {
+            abstain(
+                    Rejoin.EMPTY,
+                    "Server %s knows this server as a former member, but its data is gone".formatted(from));
         }
     }
 
     /// Not for a server that has its leader's history: it has nothing to wait for.
     private void checkOwnMark(ServerId from, @Nullable Progress theirs) {
-        Progress.Mark known = theirs == null ? Progress.Mark.NONE : theirs.markOf(self);
-        boolean matters = history.currentEpoch() > 0 && !declaredNew && mayHoldTheOnlyCopy();
-        if (marks.takeProofOfRollback(known) && reason == Rejoin.NONE && matters) {
-            begin(
+        Progress.Mark known = theirs == null || rollbacks.isBroadcasting() ? Progress.Mark.NONE : theirs.markOf(self);
+        if (marks.takeProofOfRollback(known) && history.currentEpoch() > 0 && mayLoseWrites()) {
+            abstain(
                     Rejoin.OUTDATED,
                     "This server has gone back in time: server %s knows a later state of it, at zxid %s, so its data directory is an older copy"
                             .formatted(from, known.zxid()));
         }
     }
 
-    /// An empty vote is harmless if another voter is in every quorum, and thus has every committed txn.
-    private boolean mayHoldTheOnlyCopy() {
+    /// A vote with too few txns is harmless if another voter is in every quorum, and thus has every committed txn.
+    private boolean mayLoseWrites() {
         Configurations configurations = membership.configurations();
-        return configurations.voterIds().stream()
-                .noneMatch(voter -> !voter.equals(self) && configurations.isIndispensable(voter));
+        return state.equals(new Voting(false))
+                && configurations.voterIds().stream()
+                        .noneMatch(voter -> !voter.equals(self) && configurations.isIndispensable(voter));
     }
 
-    private void begin(Rejoin why, String cause) {
-        reason = why;
+    /// No history yields to one that no roll call would choose: that of an observer, or from before a recovery.
+    private void checkLineage(ServerId from, HistorySummary theirs, long recoveredEpoch) {
+        boolean mayWin = membership.configurations().isVoter(from) && theirs.epoch() >= recoveredEpoch;
+        HistorySummary own = lineage.summary(state);
+        if (own.votes() && mayWin && own.yieldsTo(theirs)) {
+            abstain(
+                    Rejoin.SUPERSEDED,
+                    "Server %s has another history, which this server lacked when it began its own".formatted(from));
+        } else if (own.votes()
+                && lineage.isServedByQuorum(
+                        other -> other.isForeignTo(own) && (membership.isObserver() || !other.yieldsTo(own)))) {
+            abstain(Rejoin.SUPERSEDED, "The ensemble has another history than this server's data directory");
+        }
+    }
+
+    private void abstain(Rejoin reason, String cause) {
+        state = new Abstaining(reason);
         // Their clients have seen the abandoned history.
         localSessions.clear();
-        if (why == Rejoin.SUPERSEDED) {
-            rollbacks.forgetOwnHistory();
-        }
-        outbox.emit(new Effect.SaveRejoin(why));
+        outbox.emit(new Effect.SaveRejoin(reason));
         outbox.warn(cause + ". It serves no clients and cannot lead until it has a leader's history");
     }
 
-    private void updateRight() {
+    /// Whether this server must ignore a notification, as an election with it would overwrite one of two histories.
+    public boolean ignores(ServerId from, ElectionNotification notification) {
+        HistorySummary sender =
+                isOtherMember(from) ? lineage.summaryOf(from) : lineage.summaryIn(notification.report());
+        return state instanceof Voting
+                && election.isSearching()
+                && (votesWithForeign(sender)
+                        || votesWithForeign(
+                                lineage.summaryOf(notification.vote().leader())));
+    }
+
+    /// Whether a learner has taken part in the election without knowing that its history is foreign.
+    public boolean rejects(PeerMessage.LearnerInfo info) {
+        return votesWithForeign(lineage.summaryIn(info.report()));
+    }
+
+    private boolean votesWithForeign(@Nullable HistorySummary theirs) {
+        return theirs != null && theirs.votes() && isForeign(theirs);
+    }
+
+    private boolean isForeign(@Nullable HistorySummary theirs) {
+        return rollbacks.isEnabled() && theirs != null && theirs.isForeignTo(lineage.summary(state));
+    }
+
+    private boolean isOtherMember(ServerId server) {
+        return !server.equals(self) && membership.configurations().member(server) != null;
+    }
+
+    // ---- regaining it without a leader
+
+    private void checkSupport() {
+        long recovered = reports.recoveredEpoch();
         // A supporter stays one when it accepts the epoch of the leader that it has elected.
-        boolean isNewToHistory = history.acceptedEpoch() < members.recoveredEpoch() || right == Right.SUPPORT;
-        if (reason == Rejoin.NONE) {
-            right = Right.FULL;
-        } else {
-            right = isNewToHistory && !members.isFormer(self) ? Right.SUPPORT : Right.NONE;
+        boolean isNewToHistory = history.acceptedEpoch() < recovered;
+        if (state instanceof Supporting(var ignored, long epoch, var zxid, List<ServerId> rollCall)) {
+            if (epoch >= recovered
+                    && rollCall.equals(membership.configurations().voterIds())) {
+                return;
+            }
+            isNewToHistory |= rollCall.isEmpty();
         }
-        PeerReport current = members.report(right == Right.NONE, right == Right.FULL && lineage.showsBirth());
-        hasNews |= !current.equals(report.with(false, null));
-        report = rollbacks.isEnabled() ? current.with(reason == Rejoin.OUTDATED, marks.toReport()) : current;
-        election.setReport(report);
+        if (!(state instanceof Voting)) {
+            state = isNewToHistory && !reports.isFormer(self)
+                    ? new Supporting(state.reason(), recovered, Zxid.ZERO, List.of())
+                    : new Abstaining(state.reason());
+        }
+    }
+
+    /// Call after each step. Returns the same as {@link #onNotification}.
+    public boolean checkRollCall() {
+        VotingState before = state;
+        Impasse found = null;
+        if (election.isSearching() && history.isIdle() && rollbacks.isEnabled()) {
+            HistorySummary own = lineage.summary(state);
+            if (!lineage.isUndisputed(own)) {
+                // The answer of a voter that has left since still holds, but the operator cannot use that voter.
+                acceptRollCall(lineage.rollCall(own, report, voter -> false), own);
+                RollCall running = lineage.rollCall(own, report, election::isDisconnected);
+                found = running.isNeeded() ? running.impasse(mayStartEmpty) : null;
+            }
+        }
+        if (!Objects.equals(found, impasse)) {
+            impasse = found;
+            outbox.emit(new Effect.ImpasseChanged(found));
+        }
+        return !state.equals(before);
+    }
+
+    private void acceptRollCall(RollCall call, HistorySummary own) {
+        if (!membership.configurations().isVoter(self) || !call.isNeeded() || call.impasse(mayStartEmpty) != null) {
+            return;
+        }
+        HistorySummary best = call.best().history();
+        if (state instanceof Supporting recovery && recovery.rollCall().isEmpty() && best.votes()) {
+            return;
+        }
+        int order = own.epoch() == best.epoch()
+                ? own.last().compareTo(best.last())
+                : Long.compare(own.epoch(), best.epoch());
+        boolean diverges = order > 0 || own.isForeignTo(best);
+        if (diverges && !own.damaged() && state.reason() != Rejoin.SUPERSEDED) {
+            abstain(Rejoin.SUPERSEDED, "The voters have chosen another history than this server's");
+        }
+        VotingState next = order == 0 && !diverges && !own.damaged()
+                ? new Voting(true)
+                : new Supporting(
+                        state.reason(),
+                        best.epoch(),
+                        best.last(),
+                        membership.configurations().voterIds());
+        if (!(state instanceof Voting) && !next.equals(state)) {
+            outbox.emit(new Effect.HistoryChosen(call.best().voter(), best.last()));
+            transitionTo(next);
+            publish();
+        }
+    }
+
+    private void transitionTo(VotingState next) {
+        if (next.reason() != state.reason()) {
+            outbox.emit(new Effect.SaveRejoin(next.reason()));
+        }
+        state = next;
+    }
+
+    // ---- joining a leader
+
+    /// This server begins to lead, or to look for a leader.
+    public void setLeading(boolean leading) {
+        lineage.setLeading(leading);
+        if (leading) {
+            rollbacks.onJoining();
+        }
+        publish();
     }
 
     /// A leader has admitted this server, which is about to write to its disk. Without the marker, a part of the
     /// leader's history would look like a whole one after a crash.
     public void onAdmitted() {
-        // An older copy is of the same history.
-        lineage.onAdmitted(reason != Rejoin.NONE && reason != Rejoin.OUTDATED);
-        onJoining();
+        Rejoin reason = state.reason();
+        if (reason == Rejoin.DAMAGED) {
+            abandonHistory(Zxid.UNKNOWN);
+            state = state instanceof Supporting(var ignored, long epoch, Zxid zxid, List<ServerId> rollCall)
+                    ? new Supporting(Rejoin.EMPTY, epoch, zxid, rollCall)
+                    : new Abstaining(Rejoin.EMPTY);
+        }
+        if (!lineage.hasTxns() && state.reason() != Rejoin.SUPERSEDED) {
+            lineage.beginWithIdOf(election.leader());
+        }
+        rollbacks.onJoining();
         if (reason != Rejoin.NONE) {
             outbox.emit(new Effect.SaveRejoin(reason));
-            reason = reason == Rejoin.DAMAGED ? Rejoin.EMPTY : reason;
         }
         publish();
     }
 
-    private void onJoining() {
-        if (rollbacks.isEnabled()) {
-            marks.onJoining(clock.wallMillis());
+    /// Whether this server's files are of no use to its leader, whatever their zxids.
+    public boolean hasDiverged() {
+        return state.reason() == Rejoin.SUPERSEDED || isForeign(lineage.summaryOf(election.leader()));
+    }
+
+    /// Call before the files are replaced.
+    ///
+    /// @param snapshot the zxid of the leader's snapshot; {@link Zxid#UNKNOWN} if damaged files are set aside
+    public void abandonHistory(Zxid snapshot) {
+        HistorySummary own = lineage.summary(state);
+        if (!isForeign(lineage.summaryOf(election.leader()))) {
+            rollbacks.keepIfLost(snapshot);
+            if (state.reason() == Rejoin.SUPERSEDED) {
+                lineage.beginWithIdOf(election.leader());
+            }
+            return;
         }
+        // The marker outlasts a crash, after which the id no longer shows that the files are foreign.
+        if (!own.damaged() && state.reason() != Rejoin.SUPERSEDED) {
+            abstain(Rejoin.SUPERSEDED, "The leader has another history than this server's data directory");
+        }
+        if (own.written()) {
+            outbox.emit(new Effect.KeepLostWrites(own.last(), snapshot));
+        }
+        marks.forgetOthers();
+        rollbacks.forgetOwnHistory();
+        reports.forgetHistory(own.epoch());
+        lineage.beginWithIdOf(election.leader());
+        publish();
     }
 
     /// This server has a leader's history and epoch on disk.
     void onSynchronized() {
-        if (reason != Rejoin.NONE) {
-            reason = Rejoin.NONE;
-            outbox.emit(new Effect.SaveRejoin(Rejoin.NONE));
+        if (!(state instanceof Voting)) {
+            transitionTo(new Voting(false));
         }
-        enroll();
-        ServerId leader = election.leader();
-        if (leader != null) {
-            rollbacks.onSynchronized(leader);
-        }
-        adoptLeadersBirth();
+        lineage.onSynchronized();
+        reports.enroll(election.leader());
+        rollbacks.onSynchronized();
+        adoptLeadersId();
     }
 
-    /// Call again at UPTODATE: a first leader reports its final birth only when it has established its epoch.
-    public void adoptLeadersBirth() {
+    /// Call again at UPTODATE: a first leader reports its final id only when it has established its epoch.
+    public void adoptLeadersId() {
         ServerId leader = election.leader();
         if (leader != null && knowsItsLeader()) {
-            lineage.adoptBirthOf(leader);
+            lineage.adoptIdOf(leader);
         }
         publish();
     }
@@ -326,46 +379,46 @@ public final class Standing {
         return !(usesObserverMasters && membership.isObserver());
     }
 
-    private void enroll() {
-        enrolledIn = membership.configurations();
-        if (enrolledIn.voterIds().size() > 1) {
-            members.addFormer(self);
-        }
-        // The leader's report may have come before its configuration. Only voters are sent each change of it.
-        ServerId leader = election.leader();
-        if (leader != null && enrolledIn.isVoter(self)) {
-            members.addFormerReportedBy(leader);
-        }
+    // ---- reports
+
+    /// What this server tells the others.
+    public PeerReport report() {
+        return report;
+    }
+
+    /// Call after the marker is saved: the next start ignores a roster that does not fit the history of a voting
+    /// server.
+    public void publish() {
+        reports.save();
+        updateReport();
+    }
+
+    private void updateReport() {
+        checkSupport();
+        PeerReport current = reports.own(state instanceof Abstaining, state instanceof Voting && lineage.offersId());
+        isUnannounced |= !current.equals(report.with(false, null, null));
+        report = rollbacks.isEnabled()
+                ? current.with(state.reason() == Rejoin.OUTDATED, marks.toReport(), lineage.summary(state))
+                : current;
+        election.setReport(report);
     }
 
     /// Sends a changed report to the other voters. Without an election they would not get it.
-    @SuppressWarnings("ReferenceEquality") // configurations are immutable, and are replaced when they change
-    public void announceNews() {
-        if (enrolledIn != membership.configurations()) {
+    public void announceChanges() {
+        if (!reports.isEnrolled()) {
             // A reconfiguration can make this server a voter, or one of several, without a new synchronization.
-            enroll();
+            reports.enroll(election.leader());
             publish();
-            hasNews |= !report.formerMembers().isEmpty();
+            isUnannounced |= !report.formerMembers().isEmpty();
         }
-        if (hasNews) {
-            hasNews = false;
+        if (isUnannounced) {
+            isUnannounced = false;
             election.announceState();
         }
     }
 
     /// @param hasLeader whether this server is in the broadcast phase, so that a quorum evidently exists
     public Rejoining rejoining(boolean hasLeader) {
-        if (reason == Rejoin.NONE && members.rejoining().isEmpty()) {
-            return Rejoining.NONE;
-        }
-        List<ServerId> voters = membership.config().voterIds();
-        List<ServerId> without = voters.stream()
-                .filter(voter -> voter.equals(self)
-                        ? right == Right.NONE
-                        : members.rejoining().contains(voter))
-                .toList();
-        List<ServerId> others =
-                voters.stream().filter(voter -> !without.contains(voter)).toList();
-        return new Rejoining(reason, without, !hasLeader && !membership.config().isQuorum(others));
+        return reports.rejoining(state, hasLeader);
     }
 }

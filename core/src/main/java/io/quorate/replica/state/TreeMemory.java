@@ -33,7 +33,7 @@ public final class TreeMemory {
     private long capacityBytes;
     private final History history;
     private final Membership membership;
-    private final Members members;
+    private final PeerReports reports;
     private final ReplicaClock clock;
 
     /// The smallest limit, and what it was computed from.
@@ -59,14 +59,14 @@ public final class TreeMemory {
 
     private Mark newer = older;
 
-    TreeMemory(Settings settings, History history, Membership membership, Members members, ReplicaClock clock) {
+    TreeMemory(Settings settings, History history, Membership membership, PeerReports reports, ReplicaClock clock) {
         self = settings.self();
-        own = new OwnMemoryLimit(settings.guards(), self, members.savedMemoryLimits(), history.tree());
-        members.setMemoryLimit(own.bytes());
+        own = new OwnMemoryLimit(settings.guards(), self, reports.savedMemoryLimits(), history.tree());
+        reports.setMemoryLimit(own.bytes());
         capacityBytes = settings.guards().observerCapacityBytes();
         this.history = history;
         this.membership = membership;
-        this.members = members;
+        this.reports = reports;
         this.clock = clock;
     }
 
@@ -74,7 +74,7 @@ public final class TreeMemory {
     void reload(GuardSettings guards, boolean isBroadcasting) {
         own = new OwnMemoryLimit(guards, self, Map.of(), history.tree());
         own.review(history.tree(), isBroadcasting);
-        members.setMemoryLimit(own.bytes());
+        reports.setMemoryLimit(own.bytes());
         capacityBytes = guards.observerCapacityBytes();
         findSmallestLimit();
     }
@@ -93,7 +93,7 @@ public final class TreeMemory {
         own.review(history.tree(), isBroadcasting);
         boolean hasChanged = own.bytes() != before;
         if (hasChanged || isOutdated(limit)) {
-            members.setMemoryLimit(own.bytes());
+            reports.setMemoryLimit(own.bytes());
             findSmallestLimit();
         }
         return hasChanged;
@@ -112,7 +112,7 @@ public final class TreeMemory {
     /// The smallest limit of the voters. That of a voter that is away counts until this server restarts.
     @SuppressWarnings("ReferenceEquality") // both are immutable, and are replaced when they change
     public MemoryLimit limit() {
-        if (configurations != membership.configurations() || reported != members.memoryLimits()) {
+        if (configurations != membership.configurations() || reported != reports.memoryLimits()) {
             findSmallestLimit();
         }
         return limit;
@@ -120,7 +120,7 @@ public final class TreeMemory {
 
     private void findSmallestLimit() {
         configurations = membership.configurations();
-        reported = members.memoryLimits();
+        reported = reports.memoryLimits();
         Map<ServerId, Long> limits = new TreeMap<>(reported);
         limits.put(self, own.bytes());
         limits.keySet().removeIf(server -> !membership.configurations().isVoter(server));

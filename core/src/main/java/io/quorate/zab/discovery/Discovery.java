@@ -79,7 +79,9 @@ public final class Discovery {
             return true;
         }
         long learnerEpoch = currentEpoch.getAsLong();
-        if (learnerEpoch > leaderEpoch || (learnerEpoch == leaderEpoch && lastZxid.isAfter(leaderZxid))) {
+        boolean asksForSnapshot = learnerEpoch == 0 && lastZxid.equals(Zxid.startOf(epoch + 1));
+        boolean isLonger = learnerEpoch == leaderEpoch && lastZxid.isAfter(leaderZxid) && !asksForSnapshot;
+        if (learnerEpoch > leaderEpoch || isLonger) {
             boolean hasActiveQuorum = configurations.current().isQuorum(acknowledged);
             if (hasActiveQuorum || becomesVoter(learner) || configurations.isIndispensable(self)) {
                 promised.add(learner);

@@ -6,6 +6,7 @@ import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.ServerState;
@@ -131,14 +132,14 @@ public final class Election {
     ///
     /// @param lastZxid the last durable zxid, or {@link Zxid#UNKNOWN} if this server must not vote
     public void lookForLeader(Zxid lastZxid, long currentEpoch, long nowNanos) {
-        eligibility.reset(0);
+        eligibility.reset(null);
         beginSearch(lastZxid, currentEpoch, nowNanos);
     }
 
-    /// Starts a new round in which the server is no candidate, and votes only for a history of `recoveredEpoch` or
-    /// later.
-    public void supportRecovery(long recoveredEpoch, long nowNanos) {
-        eligibility.reset(recoveredEpoch);
+    /// Starts a new round in which the server is no candidate, and votes only for a history that has reached
+    /// `epoch` and `zxid`.
+    public void support(long epoch, Zxid zxid, long nowNanos) {
+        eligibility.reset(new Vote(NO_CANDIDATE, zxid, 0, epoch));
         beginSearch(Zxid.ZERO, 0, nowNanos);
     }
 
@@ -308,6 +309,11 @@ public final class Election {
         }
     }
 
+    /// Whether `peer` has disconnected since its last notification.
+    public boolean isDisconnected(ServerId peer) {
+        return disconnected.contains(peer);
+    }
+
     private void becomeCandidate(long nowNanos) {
         output.explain(Sentence.of(
                 "votes for itself: it may lead in the new configuration, and the others have shorter histories"));
@@ -383,9 +389,10 @@ public final class Election {
         }
     }
 
-    /// A server that has just learned of a recovery has started a new round, and has forgotten this server's vote.
+    /// A server that has just begun to support a history has started a new round, and has forgotten this server's vote.
     private void answerSupporter(ServerId from, ElectionNotification notification) {
-        if (notification.report().recoveredEpoch() > 0
+        HistorySummary theirs = notification.report().history();
+        if ((notification.report().recoveredEpoch() > 0 || (theirs != null && !theirs.votes()))
                 && notification.state() == ServerState.LOOKING
                 && proposal.leader().equals(self)
                 && mayVote()) {

@@ -5,15 +5,20 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.Vote;
 import io.quorate.zab.quorum.Configurations;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /// Decides which servers may be elected while a reconfiguration is proposed that some servers may not know.
-/// Without a pending reconfiguration or a recovery, the better vote simply wins.
+/// Without a pending reconfiguration or a loss of data, the better vote simply wins.
 final class Eligibility {
     /// The leader id in the vote of a server that is not a candidate.
     static final ServerId NO_CANDIDATE = new ServerId(Long.MIN_VALUE);
+
+    private static final Comparator<Vote> BY_HISTORY =
+            Comparator.comparingLong(Vote::peerEpoch).thenComparing(Vote::zxid);
 
     private final ServerId self;
 
@@ -24,8 +29,8 @@ final class Eligibility {
     private final Set<ServerId> looking = new TreeSet<>();
 
     private Configurations configurations;
-    /// Above 0 while this server only supports the history that was recovered in this epoch.
-    private long recoveredEpoch;
+    /// Not null while this server is no candidate, and supports only a history that has come this far.
+    private @Nullable Vote minimum;
 
     Eligibility(ServerId self, Configurations configurations, ReceivedVotes votes) {
         this.self = self;
@@ -37,8 +42,8 @@ final class Eligibility {
         configurations = updated;
     }
 
-    void reset(long supportedEpoch) {
-        recoveredEpoch = supportedEpoch;
+    void reset(@Nullable Vote supported) {
+        minimum = supported;
         looking.clear();
     }
 
@@ -54,7 +59,7 @@ final class Eligibility {
     /// so that every other vote is better. This includes a server that is a voter only in the proposed
     /// configuration.
     Vote initialVote(Zxid lastZxid, long round, long currentEpoch) {
-        if (configurations.current().isVoter(self) && recoveredEpoch == 0) {
+        if (configurations.current().isVoter(self) && minimum == null) {
             return new Vote(self, lastZxid, round, currentEpoch);
         }
         return configurations.current().isObserver(self)
@@ -71,10 +76,10 @@ final class Eligibility {
                 && (configurations.isIndispensable(vote.leader()) || votes.isChangeAbandoned());
     }
 
-    /// Whether the candidate has an abandoned history, or may lead only in a proposed configuration that cannot have
+    /// Whether the candidate has too short a history, or may lead only in a proposed configuration that cannot have
     /// been committed.
     boolean isIneligible(Vote vote) {
-        return (recoveredEpoch > 0 && vote.peerEpoch() < recoveredEpoch)
+        return (minimum != null && BY_HISTORY.compare(vote, minimum) < 0)
                 || (votes.isChangeAbandoned() && !configurations.current().mayLead(vote.leader()));
     }
 
@@ -83,7 +88,7 @@ final class Eligibility {
     /// additional txns may have been committed in the new configuration.
     boolean mustBecomeCandidate(Vote proposal) {
         return proposal.leader().equals(NO_CANDIDATE)
-                && recoveredEpoch == 0
+                && minimum == null
                 && !configurations.current().isObserver(self)
                 && configurations.lastSeen().mayLead(self)
                 && isQuorumLooking()

@@ -3,12 +3,14 @@ package io.quorate.admin.conditions;
 import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
+import io.quorate.replica.Impasse;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.Status;
 import io.quorate.transport.quorum.LearnerConnection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Whether this server serves clients, and whether the other servers keep up.
 ///
@@ -17,6 +19,7 @@ public record EnsembleCheck(
         ServerId self,
         Supplier<Status> statuses,
         Supplier<List<ServerId>> connectedPeers,
+        Supplier<@Nullable Impasse> impasses,
         Supplier<List<LearnerConnection>> observers,
         boolean hasOracle)
         implements ConditionCheck {
@@ -81,7 +84,11 @@ public record EnsembleCheck(
                 adviceWithoutLeader(status, reached));
     }
 
-    private static Sentence adviceWithoutLeader(Status status, List<ServerId> reached) {
+    private Sentence adviceWithoutLeader(Status status, List<ServerId> reached) {
+        Impasse impasse = impasses.get();
+        if (impasse != null) {
+            return ImpasseAdvice.of(impasse);
+        }
         if (status.rejoining().lacksQuorum()) {
             return Sentence.of("Too many voters have lost their data: see quorate recover.");
         }

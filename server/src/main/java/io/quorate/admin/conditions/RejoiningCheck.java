@@ -1,13 +1,16 @@
 package io.quorate.admin.conditions;
 
 import io.quorate.model.Sentence;
+import io.quorate.replica.Impasse;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.Rejoining;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Whether servers have lost their data, and whether the others can give it back.
-public record RejoiningCheck(Supplier<Rejoining> state) implements ConditionCheck {
+public record RejoiningCheck(Supplier<Rejoining> state, Supplier<@Nullable Impasse> impasses)
+        implements ConditionCheck {
 
     @Override
     public List<Condition> evaluate() {
@@ -18,8 +21,9 @@ public record RejoiningCheck(Supplier<Rejoining> state) implements ConditionChec
                             Sentence.of(
                                     "No leader can be elected: without the voters that have lost their data (%s), there is no quorum.",
                                     Amounts.list(now.servers())),
-                            Sentence.of(
-                                    "Bring their data directories back. If they are lost for good, stop the server with the newest data and run quorate recover there.")));
+                            adviceOr(
+                                    Sentence.of(
+                                            "Bring their data directories back. If they are lost for good, stop the server with the newest data and run quorate recover there."))));
         }
         Sentence sentence = switch (now.reason()) {
             case EMPTY -> Sentence.of("This server has lost its data, and is rejoining.");
@@ -41,7 +45,13 @@ public record RejoiningCheck(Supplier<Rejoining> state) implements ConditionChec
         return List.of(
                 ConditionKind.REJOINING.with(
                         sentence,
-                        Sentence.of(
-                                "Keep the other voters running. A rejoining server does not vote until they have a leader and it has that leader's data.")));
+                        adviceOr(
+                                Sentence.of(
+                                        "Keep the other voters running. A rejoining server does not vote until they have a leader and it has that leader's data."))));
+    }
+
+    private Sentence adviceOr(Sentence usual) {
+        Impasse impasse = impasses.get();
+        return impasse == null ? usual : ImpasseAdvice.of(impasse);
     }
 }

@@ -1,8 +1,10 @@
 package io.quorate.runtime.disk;
 
+import io.quorate.admin.conditions.ImpasseAdvice;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
 import io.quorate.model.ServerId;
+import io.quorate.replica.Impasse;
 import io.quorate.replica.Recovered;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.storage.RealDisk;
@@ -17,6 +19,7 @@ import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.Configurations;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -122,11 +125,14 @@ public record Startup(ServerConfig config) {
     /// The end of a damaged server that has found no quorum with data.
     ///
     /// @param withoutData the voters that have lost their data, this one included
-    public StorageFailure cannotRejoin(DataDirectory directory, List<ServerId> withoutData) {
+    public StorageFailure cannotRejoin(DataDirectory directory, List<ServerId> withoutData, @Nullable Impasse impasse) {
+        String advice = impasse == null
+                ? "To go on, " + recoverAdvice()
+                : ImpasseAdvice.of(impasse).toString().replace("ZOO_CFG", configFile());
         return StorageFailure.unusable(
                 "This server cannot heal: the servers " + withoutData + " have damaged files or no data, and the others"
                         + " are no quorum. Its files may hold the only copy of acknowledged writes, and stay in place: "
-                        + directory.damage() + ". To go on, " + recoverAdvice());
+                        + directory.damage() + ". " + advice);
     }
 
     private String recoverAdvice() {

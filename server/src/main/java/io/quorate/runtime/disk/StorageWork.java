@@ -13,6 +13,7 @@ import io.quorate.storage.directory.EpochFiles;
 import io.quorate.storage.directory.MissingZxidException;
 import io.quorate.storage.directory.RecoveredState;
 import io.quorate.storage.directory.RejoinMarker;
+import io.quorate.storage.directory.SetAside;
 import io.quorate.storage.directory.TreeLoader;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
@@ -65,6 +66,10 @@ public record StorageWork(
 
     static Recovered recover(DataDirectory directory, TreeLoader<Tree> loader, boolean mayHeal) {
         RecoveredState<Tree> loaded = mayHeal ? directory.loadToleratingDamage(loader) : directory.load(loader);
+        if (directory.damage() != null && !SetAside.findsData(directory)) {
+            // Only the logs and snapshots were deleted. No file is left that could hold a write.
+            directory.setAside();
+        }
         Roster roster = new RosterFile(directory.rosterFile()).read();
         return new Recovered(
                 loaded.state(),
@@ -77,7 +82,9 @@ public record StorageWork(
                 directory.peerTxnLimits().read(),
                 roster,
                 directory.progress().read(),
-                directory.settings().forceSync());
+                directory.settings().forceSync(),
+                directory.settings().autocreateDatabase(),
+                directory.damage() == null ? Zxid.ZERO : ReadableHistory.endOf(directory));
     }
 
     private static Rejoin rejoinOf(DataDirectory directory, RecoveredState<Tree> loaded) {
@@ -142,8 +149,7 @@ public record StorageWork(
                 directory.peerTxnLimits().write(bytes);
             case Effect.SaveRoster(Roster roster) -> new RosterFile(directory.rosterFile()).write(roster);
             case Effect.SaveRejoin(Rejoin rejoin) -> save(rejoin);
-            case Effect.KeepLostWrites(Zxid committed, Zxid snapshot) ->
-                directory.lostWrites().keep(committed, snapshot);
+            case Effect.KeepLostWrites(Zxid committed, Zxid snapshot) -> keep(committed, snapshot);
             case Effect.TruncateLog(Zxid zxid) -> truncate(zxid);
             case Effect.InstallSnapshot(Tree tree) -> {
                 directory.installSnapshot(tree);
@@ -158,6 +164,14 @@ public record StorageWork(
                 directory.log().roll();
                 snapshots.accept(tree);
             }
+        }
+    }
+
+    private void keep(Zxid committed, Zxid snapshot) {
+        if (snapshot.equals(Zxid.UNKNOWN)) {
+            directory.lostWrites().keepDamaged(committed, directory);
+        } else {
+            directory.lostWrites().keep(committed, snapshot);
         }
     }
 

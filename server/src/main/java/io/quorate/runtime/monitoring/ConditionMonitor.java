@@ -5,6 +5,7 @@ import io.quorate.admin.conditions.CertificateCheck;
 import io.quorate.admin.conditions.ClientCheck;
 import io.quorate.admin.conditions.Condition;
 import io.quorate.admin.conditions.ConditionCheck;
+import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.admin.conditions.CounterCheck;
 import io.quorate.admin.conditions.DigestMismatchCheck;
 import io.quorate.admin.conditions.DiskCheck;
@@ -14,14 +15,15 @@ import io.quorate.admin.conditions.HeapCheck;
 import io.quorate.admin.conditions.LostWritesCheck;
 import io.quorate.admin.conditions.RejoiningCheck;
 import io.quorate.admin.conditions.Severity;
+import io.quorate.model.Sentence;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.lifecycle.BackgroundTimer;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,7 +48,7 @@ public final class ConditionMonitor {
             timer.repeat(SECOND, SAMPLE_INTERVAL, () -> check.sample(System.nanoTime()));
         }
         timer.repeat(ClientSampler.INTERVAL, stats::sampleClients);
-        Set<String> logged = new HashSet<>();
+        Map<String, Sentence> logged = new HashMap<>();
         timer.repeat(SECOND, () -> logChanges(stats, logged));
     }
 
@@ -57,9 +59,10 @@ public final class ConditionMonitor {
                         membership.self(),
                         stats::status,
                         stats.recentEvents()::connectedPeers,
+                        stats.recentEvents()::impasse,
                         stats::observers,
                         membership.oracle() != null),
-                new RejoiningCheck(() -> stats.status().rejoining()),
+                new RejoiningCheck(() -> stats.status().rejoining(), stats.recentEvents()::impasse),
                 new LostWritesCheck(lostWrites),
                 new HeapCheck(() -> stats.status().memory(), stats::grownSubtrees, membership.standalone()),
                 new CounterCheck(stats::appliedTree),
@@ -77,23 +80,27 @@ public final class ConditionMonitor {
                 new DigestMismatchCheck(stats.measurements()));
     }
 
-    private static void logChanges(LiveServerStats stats, Set<String> logged) {
+    /// @param logged the last advice of each condition that has begun
+    private static void logChanges(LiveServerStats stats, Map<String, Sentence> logged) {
         if (stats.isStopping()) {
             return;
         }
         List<Condition> current = stats.conditions();
-        for (String kind : List.copyOf(logged)) {
+        for (String kind : List.copyOf(logged.keySet())) {
             if (current.stream().noneMatch(condition -> condition.kind().equals(kind))) {
                 logged.remove(kind);
                 LOG.info("Condition {} has ended", kind);
             }
         }
         for (Condition condition : current) {
-            if (logged.add(condition.kind())) {
+            Sentence before = logged.put(condition.kind(), condition.advice());
+            // What a server waits for changes as other servers start.
+            if (before == null || (condition.is(ConditionKind.NOT_SERVING) && !before.equals(condition.advice()))) {
                 LOG.atLevel(condition.severity() == Severity.NOTE ? Level.INFO : Level.WARN)
                         .log(
-                                "Condition {} has begun: {} {}",
+                                "Condition {} has {}: {} {}",
                                 condition.kind(),
+                                before == null ? "begun" : "changed",
                                 condition.description(),
                                 condition.advice());
             }

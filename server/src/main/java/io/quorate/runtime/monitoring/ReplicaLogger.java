@@ -124,6 +124,13 @@ public final class ReplicaLogger {
             }
             case Effect.Progressed(Progress progress) -> onProgress.accept(progress);
             case Effect.CannotRejoin(var servers) -> throw cannotRejoin.apply(servers);
+            case Effect.ImpasseChanged(var impasse) -> recentEvents.onImpasse(impasse);
+            case Effect.HistoryChosen(var holder, var last) ->
+                LOG.warn(
+                        "No quorum of the voters has the same history. The ensemble goes on"
+                                + " from zxid {} of server {}; writes that no voter has are lost",
+                        last,
+                        holder);
             case Effect.HoldEnded ended -> onHoldEnded(ended);
             case Effect.RequestCompleted completed -> audit().write(completed);
             case Effect.EphemeralsDeleted deleted -> audit().write(deleted);

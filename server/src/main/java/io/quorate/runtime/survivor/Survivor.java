@@ -4,9 +4,12 @@ import io.quorate.model.Invariant;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.replica.Roster;
+import io.quorate.replica.state.Lineage;
+import io.quorate.runtime.disk.ReadableHistory;
 import io.quorate.runtime.disk.RosterFile;
 import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
@@ -76,7 +79,7 @@ public final class Survivor implements AutoCloseable {
         highestEpoch = highest;
     }
 
-    /// @throws StorageFailure if a server uses the directories, or they have no readable state
+    /// @throws StorageFailure if a server uses the directories, or they cannot be read
     public static Survivor open(Disk disk, Path dataDir, Path logDir, StorageSettings settings, TtlForms forms) {
         DataDirectory directory = DataDirectory.open(disk, dataDir, logDir, settings);
         Survivor survivor = null;
@@ -95,6 +98,10 @@ public final class Survivor implements AutoCloseable {
     /// Includes the txns that were logged, but perhaps never committed.
     public ReadableHistory history() {
         return history;
+    }
+
+    public HistorySummary.Origin origin() {
+        return Lineage.originOf(new RosterFile(directory.rosterFile()).read().birthMillis(), history.tree());
     }
 
     /// With the last zxid, this ranks the history as an election does.

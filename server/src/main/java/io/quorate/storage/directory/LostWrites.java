@@ -2,6 +2,7 @@ package io.quorate.storage.directory;
 
 import io.quorate.model.Zxid;
 import io.quorate.storage.Disk;
+import io.quorate.storage.StorageFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -9,11 +10,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The note `replaced-Z-lostWrites`, which says that the files `replaced-Z-*` hold committed txns that the ensemble has
-/// lost. The operator removes it with these files.
+/// lost. The operator removes it with these files. The note `damaged-N-lostWrites` says the same of `damaged-N-*`.
 public final class LostWrites {
     private static final Logger LOG = LoggerFactory.getLogger(LostWrites.class);
 
-    private static final String NOTE = "lostWrites";
+    static final String NOTE = "lostWrites";
 
     private final Disk disk;
     private final Path directory;
@@ -28,15 +29,27 @@ public final class LostWrites {
     }
 
     /// Writes the note durably, and makes the installation of the snapshot at `snapshot` keep the old files.
-    public synchronized void keep(Zxid committed, Zxid snapshot) {
-        String prefix = SnapshotInstallation.keptPrefix(snapshot);
-        new ChecksummedFile(disk, directory, prefix + NOTE).write("committed " + committed + "\n");
+    public void keep(Zxid committed, Zxid snapshot) {
+        writeNote(SnapshotInstallation.keptPrefix(snapshot), committed);
         keptBy = snapshot;
+    }
+
+    /// Writes the note durably for the damaged files that are set aside next. The server then never deletes them.
+    public void keepDamaged(Zxid committed, DataDirectory data) {
+        try {
+            writeNote(SetAside.next(data).prefix(), committed);
+        } catch (IOException failure) {
+            throw new StorageFailure(StorageFailure.Kind.DIRECTORY, "cannot list " + directory, failure);
+        }
+    }
+
+    private synchronized void writeNote(String prefix, Zxid committed) {
+        new ChecksummedFile(disk, directory, prefix + NOTE).write("committed " + committed + "\n");
         keptFiles = directory.resolve(prefix) + "*";
         LOG.error(
-                "The ensemble has lost committed writes: the leader's history lacks this server's txn {}. Another server"
-                        + " has probably voted with an older copy of its data. This server keeps its files as {}, and"
-                        + " takes the leader's history",
+                "The ensemble has lost committed writes: the leader's history lacks this server's txn {}. Other servers"
+                        + " have voted with older data, or this server's data is from elsewhere. It keeps its files as"
+                        + " {}, and takes the leader's history",
                 committed,
                 keptFiles);
     }
@@ -50,7 +63,8 @@ public final class LostWrites {
     /// Looks for a note again. Any thread may call it.
     public synchronized void refresh() throws IOException {
         keptFiles = disk.list(directory).stream()
-                .filter(name -> SnapshotInstallation.isReplaced(name) && name.endsWith("-" + NOTE))
+                .filter(name -> (SnapshotInstallation.isReplaced(name) || SetAside.isSetAside(name))
+                        && name.endsWith("-" + NOTE))
                 .findFirst()
                 .map(name -> directory.resolve(name.substring(0, name.length() - NOTE.length())) + "*")
                 .orElse(null);

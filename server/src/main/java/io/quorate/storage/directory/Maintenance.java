@@ -167,7 +167,7 @@ public record Maintenance(DataDirectory data) {
     /// @return the size of the deleted files
     public long deleteSetAside() throws IOException {
         int rewrites = data.historyRewrites();
-        return data.isWhole() ? deleteUnlessRewritten(rewrites, SetAside.allFiles(data)) : 0;
+        return data.isWhole() ? deleteUnlessRewritten(rewrites, SetAside.deletableFiles(data)) : 0;
     }
 
     private long deleteUnlessRewritten(int rewrites, List<Path> files) throws IOException {

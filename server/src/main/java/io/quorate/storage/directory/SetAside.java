@@ -65,6 +65,16 @@ public record SetAside(DataDirectory data, int number) {
         data.disk().syncDirectory(data.snapshotDirectory());
     }
 
+    /// Whether there is a log or a snapshot, or may be.
+    public static boolean findsData(DataDirectory data) {
+        try {
+            return historyFiles(data).stream()
+                    .anyMatch(file -> !file.endsWith(EpochFiles.ACCEPTED) && !file.endsWith(EpochFiles.CURRENT));
+        } catch (IOException unknown) {
+            return true;
+        }
+    }
+
     /// The logs, snapshots and epoch files.
     static List<Path> historyFiles(DataDirectory data) throws IOException {
         Path snapshots = data.snapshotDirectory();
@@ -85,7 +95,7 @@ public record SetAside(DataDirectory data, int number) {
     /// logged, as nothing depends on the deletion.
     static void deleteAllBut(DataDirectory data, int retained) {
         try {
-            NavigableMap<Integer, List<Path>> existing = existing(data);
+            NavigableMap<Integer, List<Path>> existing = deletable(data);
             while (existing.size() > retained) {
                 var oldest = existing.pollFirstEntry();
                 for (Path file : oldest.getValue()) {
@@ -100,8 +110,16 @@ public record SetAside(DataDirectory data, int number) {
         }
     }
 
-    static List<Path> allFiles(DataDirectory data) throws IOException {
-        return existing(data).values().stream().flatMap(List::stream).toList();
+    static List<Path> deletableFiles(DataDirectory data) throws IOException {
+        return deletable(data).values().stream().flatMap(List::stream).toList();
+    }
+
+    /// Only the operator deletes files with {@link LostWrites}.
+    private static NavigableMap<Integer, List<Path>> deletable(DataDirectory data) throws IOException {
+        NavigableMap<Integer, List<Path>> files = existing(data);
+        List<String> names = data.disk().list(data.snapshotDirectory());
+        files.keySet().removeIf(number -> names.contains(new SetAside(data, number).prefix() + LostWrites.NOTE));
+        return files;
     }
 
     private static NavigableMap<Integer, List<Path>> existing(DataDirectory data) throws IOException {
@@ -110,7 +128,7 @@ public record SetAside(DataDirectory data, int number) {
         for (Path directory : data.directories()) {
             for (String name : disk.list(directory)) {
                 Matcher matcher = NAME.matcher(name);
-                if (matcher.matches()) {
+                if (matcher.matches() && !name.endsWith(LostWrites.NOTE)) {
                     files.computeIfAbsent(Integer.parseInt(matcher.group(1)), unused -> new ArrayList<>())
                             .add(directory.resolve(name));
                 }

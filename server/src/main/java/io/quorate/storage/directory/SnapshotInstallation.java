@@ -9,6 +9,7 @@ import io.quorate.storage.log.LogFile;
 import io.quorate.storage.log.LogReader;
 import io.quorate.storage.snapshot.SnapshotFile;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -93,6 +94,10 @@ public final class SnapshotInstallation {
     void install(Path written) throws IOException {
         data.historyEnd().clear();
         removeTxnsAfterSnapshot();
+        // Another history may have a snapshot of the same name. If that is already kept, this is a second attempt.
+        if (oldFiles == OldFiles.KEPT && disk.exists(snapshot.path()) && !disk.exists(keptName(snapshot.path()))) {
+            keepCopyOf(snapshot.path());
+        }
         disk.create(marker).close();
         disk.syncDirectory(directory);
         disk.rename(written, snapshot.path());
@@ -196,11 +201,29 @@ public final class SnapshotInstallation {
         try {
             switch (oldFiles) {
                 case DELETED -> disk.delete(old);
-                case KEPT -> disk.rename(old, old.resolveSibling(keptPrefix(snapshot.zxid()) + old.getFileName()));
+                case KEPT -> disk.rename(old, keptName(old));
             }
         } catch (NoSuchFileException ignored) {
             // An external purge has already deleted the file.
         }
+    }
+
+    /// A rename could leave the directory without a snapshot after a crash.
+    private void keepCopyOf(Path old) throws IOException {
+        Path unfinished = directory.resolve(UNFINISHED + "-copy");
+        try (InputStream in = disk.read(old, 0);
+                Disk.Output out = disk.create(unfinished)) {
+            byte[] buffer = new byte[1 << 16];
+            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+                out.write(buffer, 0, count);
+            }
+            out.sync();
+        }
+        disk.rename(unfinished, keptName(old));
+    }
+
+    private Path keptName(Path old) {
+        return old.resolveSibling(keptPrefix(snapshot.zxid()) + old.getFileName());
     }
 
     /// The beginning of the names under which the snapshot at `zxid` keeps the old files.

@@ -46,7 +46,8 @@ final class EnsembleCheckTest {
                 inSync,
                 Rejoining.NONE,
                 any.memory());
-        return sentences(new EnsembleCheck(new ServerId(1), () -> status, () -> connected, List::of, false).evaluate());
+        return sentences(new EnsembleCheck(new ServerId(1), () -> status, () -> connected, () -> null, List::of, false)
+                .evaluate());
     }
 
     static List<String> sentences(List<Condition> conditions) {
@@ -58,7 +59,13 @@ final class EnsembleCheckTest {
     @Test
     void healthyEnsemblesAndStandaloneServersHaveNone() throws Exception {
         assertThat(found(3, ServerState.FOLLOWING, ids(1, 2, 3), ids(2, 3))).isEmpty();
-        assertThat(new EnsembleCheck(new ServerId(1), () -> FixedServerStats.STANDALONE, List::of, List::of, false)
+        assertThat(new EnsembleCheck(
+                                new ServerId(1),
+                                () -> FixedServerStats.STANDALONE,
+                                List::of,
+                                () -> null,
+                                List::of,
+                                false)
                         .evaluate())
                 .isEmpty();
     }
@@ -94,10 +101,12 @@ final class EnsembleCheckTest {
 
     @Test
     void rejoiningWithoutAQuorumNamesTheRecovery() {
-        assertThat(new RejoiningCheck(() -> Rejoining.NONE).evaluate()).isEmpty();
-        assertThat(sentences(new RejoiningCheck(() -> new Rejoining(Rejoin.NONE, ids(3), false)).evaluate()))
+        assertThat(new RejoiningCheck(() -> Rejoining.NONE, () -> null).evaluate())
+                .isEmpty();
+        assertThat(sentences(
+                        new RejoiningCheck(() -> new Rejoining(Rejoin.NONE, ids(3), false), () -> null).evaluate()))
                 .containsExactly("rejoining: Server 3 has lost its data, and is rejoining.");
-        Condition stuck = new RejoiningCheck(() -> new Rejoining(Rejoin.EMPTY, ids(2, 3), true))
+        Condition stuck = new RejoiningCheck(() -> new Rejoining(Rejoin.EMPTY, ids(2, 3), true), () -> null)
                 .evaluate()
                 .getFirst();
         assertThat(stuck.kind()).isEqualTo("rejoining_without_quorum");

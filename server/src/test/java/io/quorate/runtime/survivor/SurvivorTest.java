@@ -15,7 +15,6 @@ import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.Roster;
 import io.quorate.runtime.disk.StorageWork;
-import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.RecoveryMarker;
 import io.quorate.storage.directory.RejoinMarker;
@@ -204,11 +203,14 @@ final class SurvivorTest {
     }
 
     @Test
-    void aLogWithoutItsBeginningAndWithoutASnapshotIsRefused() throws IOException {
+    void aLogWithoutItsBeginningAndWithoutASnapshotGivesNoData() throws IOException {
         damage(SNAPSHOTS.resolve("snapshot.10000000a"));
         disk.delete(SNAPSHOTS.resolve("snapshot.0"));
         disk.delete(LOGS.resolve("log.100000001"));
-        assertThatThrownBy(this::open).isInstanceOf(StorageFailure.class).hasMessageContaining("no readable snapshot");
+        try (Survivor survivor = open()) {
+            assertThat(survivor.history().tree().zxid()).isEqualTo(Zxid.ZERO);
+            assertThat(survivor.history().damage()).singleElement().asString().contains("no readable snapshot");
+        }
     }
 
     @Test

@@ -75,6 +75,30 @@ final class OlderCopyFilesTest {
     }
 
     @Test
+    void aSnapshotWithTheNameOfTheNewOneIsKeptToo() throws IOException {
+        Zxid same = Zxid.startOf(1000);
+        var install = new Effect.InstallSnapshot(Tree.initial().withZxid(same));
+        server.run(new Effect.SaveEpochs(1000, 0), install, new Effect.KeepLostWrites(same, same), install);
+
+        assertThat(disk.list(FILES)).contains("snapshot.3e800000000", "replaced-3e800000000-snapshot.3e800000000");
+    }
+
+    @Test
+    void damagedFilesWithLostWritesAreNeverDeleted() throws IOException {
+        server.run();
+        disk.put(FILES.resolve("damaged-1-log.1"), new byte[1]);
+        server.run(new Effect.KeepLostWrites(Zxid.of(1, 1), Zxid.UNKNOWN));
+        disk.put(FILES.resolve("damaged-2-log.1"), new byte[1]);
+
+        try (DataDirectory directory = server.open()) {
+            SetAside.deleteAllBut(directory, 0);
+        }
+        assertThat(disk.list(FILES))
+                .filteredOn(SetAside::isSetAside)
+                .containsExactlyInAnyOrder("damaged-2-log.1", "damaged-2-lostWrites");
+    }
+
+    @Test
     void onlyTheInstallationAfterTheNoteKeepsTheOldFiles() throws IOException {
         server.run(
                 new Effect.SaveEpochs(2, 1),

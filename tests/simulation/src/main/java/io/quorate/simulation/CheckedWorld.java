@@ -17,6 +17,7 @@ import io.quorate.simulation.checker.MemoryChecker;
 import io.quorate.simulation.checker.PerServer;
 import io.quorate.simulation.checker.RecoveredHistoryChecker;
 import io.quorate.simulation.checker.RejoinChecker;
+import io.quorate.simulation.checker.RollCallChecker;
 import io.quorate.simulation.checker.RosterTracker;
 import io.quorate.simulation.checker.SessionEndCounter;
 import io.quorate.simulation.checker.SilenceChecker;
@@ -88,6 +89,7 @@ public final class CheckedWorld {
     private Function<Zxid, @Nullable State> proposedStates;
 
     private Consumer<LoggedTxn> commitListener = _ -> {};
+    private boolean hasLostWrites;
     private long transfersMillis;
     private long repliesBeforeRecovery;
 
@@ -99,6 +101,8 @@ public final class CheckedWorld {
         trace = new Trace(world.scheduler()::nowNanos, TRACED_STEPS);
         // The trace and the fingerprint come first, so that they record a step before a checker throws.
         listeners.add(trace, fingerprint, rosters);
+        RollCallChecker rollCalls = new RollCallChecker(world, faults.data(), this::endChecks);
+        listeners.add(rollCalls);
         zabChecker = new ZabChecker(world.config(), setting.tickMillis(), setting.syncLimitTicks(), world.counters());
         if (setting.others().areFaulty()) {
             listeners.add(new FaultyPeersChecker(world.counters()));
@@ -134,6 +138,7 @@ public final class CheckedWorld {
         zabChecker.onCompleted(reference::configured);
         Consumer<LoggedTxn> memory = checkMemory(reference, Tree.initial());
         zabChecker.onCommit(txn -> {
+            rollCalls.commit(txn);
             states.commit(txn);
             memory.accept(txn);
             historyChecker.committed(txn.header(), txn.txn());
@@ -238,6 +243,7 @@ public final class CheckedWorld {
         repliesBeforeRecovery += historyChecker.replies();
         HistoryChecker history = HistoryChecker.live(next, setting.linearizableReads(), checker::at);
         historyChecker = history;
+        hasLostWrites = false;
         recorder = new SessionFilter(history, checker::isNew);
         proposedStates = checker::at;
         listeners.clear();
@@ -245,6 +251,15 @@ public final class CheckedWorld {
         checker.onCommit(checkMemory(next, outcome.after()).andThen(txn -> history.committed(txn.header(), txn.txn())));
         replaced.forEach(server -> recovery.replace(machine(server)));
         return outcome.survivor().id();
+    }
+
+    /// The checkers know only a history that loses nothing. The ensemble must still converge.
+    private void endChecks() {
+        hasLostWrites = true;
+        recorder = _ -> {};
+        proposedStates = _ -> null;
+        listeners.clear();
+        listeners.add(trace, fingerprint, rosters);
     }
 
     private Machine machine(int server) {
@@ -272,7 +287,7 @@ public final class CheckedWorld {
         recover(clients);
         clients.syncAll();
         recover(clients);
-        if (!setting.others().areFaulty()) {
+        if (!setting.others().areFaulty() && !hasLostWrites) {
             historyChecker.ended();
         }
         listeners.ended(world.machines());

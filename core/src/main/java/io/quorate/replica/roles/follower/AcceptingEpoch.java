@@ -50,7 +50,9 @@ final class AcceptingEpoch extends FollowerPhase {
     /// @param currentEpoch empty if the epoch was accepted before, so that the promise must not count again
     private void acknowledgeEpoch(OptionalLong currentEpoch) {
         isAcknowledged = true;
-        PeerMessage.AckEpoch request = context.standing().rollbacks().snapshotRequest(currentEpoch);
+        PeerMessage.AckEpoch request = context.standing()
+                .rollbacks()
+                .snapshotRequest(currentEpoch, context.standing().hasDiverged());
         if (request != null) {
             link.send(request);
         } else if (deferredSnapshot.mayReportHistory(context.needsSnapshot(), currentEpoch.isPresent())) {

@@ -28,7 +28,7 @@ public final class Replicating extends LoggingPhase {
         link.onUpToDate();
         context.membership().writeConfigNode();
         context.election().adoptEpoch(epoch);
-        context.standing().adoptLeadersBirth();
+        context.standing().adoptLeadersId();
         link.send(new PeerMessage.Ack(Zxid.startOf(epoch)));
         if (stillNeedsSnapshot) {
             deferredSnapshot.scheduleRequest();

@@ -1,5 +1,6 @@
 package io.quorate.replica.roles.leader;
 
+import io.quorate.model.Invariant;
 import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
@@ -59,6 +60,13 @@ public final class Leadership {
     }
 
     void transitionTo(LeaderPhase next) {
+        boolean isAllowed = switch (phase) {
+            case Discovering ignored -> next instanceof Synchronizing;
+            case Synchronizing ignored -> next instanceof Serving;
+            case Serving ignored -> next instanceof HandingOver || next instanceof Restoring;
+            default -> false;
+        };
+        Invariant.check(isAllowed, "a leader goes from %s to %s", phase, next);
         phase = next;
         next.enter();
     }

@@ -48,6 +48,10 @@ final class LearnerHandshakes {
     // ---- discovery
 
     void onLearnerInfo(Learner learner, PeerMessage.LearnerInfo info) {
+        if (context.standing().rejects(info)) {
+            learners.reject(learner, info.server(), "it has another history than this leader");
+            return;
+        }
         if (!learners.identify(learner, info)) {
             return;
         }

@@ -40,7 +40,9 @@ final class MemoryDisk implements ServerDisk {
                 peerTxnLimits,
                 roster,
                 Progress.NONE,
-                true);
+                true,
+                true,
+                Zxid.ZERO);
     }
 
     @Override

@@ -93,7 +93,7 @@ public final class Member {
     }
 
     /// Its `server.N` line.
-    String line() {
+    public String line() {
         return line(quorumPort, electionPort);
     }
 

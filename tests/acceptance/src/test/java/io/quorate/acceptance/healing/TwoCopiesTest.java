@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Servers 1 and 2 have acknowledged writes that server 3 has missed. Then one copy is damaged while the other is down,
-/// or both are damaged. The servers never serve without these writes.
+/// or both are damaged. The servers lose these writes only if all are present, and both copies are deleted.
 final class TwoCopiesTest extends OnTestbed {
     @RegisterExtension
     static final Testbed shared = new Testbed();
@@ -107,8 +107,16 @@ final class TwoCopiesTest extends OnTestbed {
         victims.getFirst().start();
         awaitServingOrReason(ensemble, victims.subList(0, 1));
         victims.getLast().start();
-        if (serveOrSayWhyNot(ensemble, victims)) {
-            assertServes(acknowledged, ensemble);
+        Eventually.holds(
+                "the servers serve, or wait for an operator",
+                () -> anyServes(ensemble)
+                        || !victims.stream().allMatch(Member::alive)
+                        || ensemble.member(3).ask("cond").contains("The newest data is in damaged files"));
+        if (anyServes(ensemble)) {
+            ensemble.awaitServing();
+            if (!fault.equals(FileFault.EMPTY_DIRECTORY)) {
+                assertServes(acknowledged, ensemble);
+            }
             return;
         }
         Eventually.passes("a server says what to type", () -> {

@@ -50,6 +50,9 @@ public final class RejoinChecker implements SimulationListener {
     /// The rejoining servers that have begun to receive a leader's history.
     private final Set<ServerId> admitted = new HashSet<>();
 
+    /// The rejoining servers that have accepted a roll call, and may vote for another server.
+    private final Set<ServerId> supporters = new HashSet<>();
+
     /// For each link on which a rejoining voter waits, the learners that have answered a ping since it asked.
     private final Map<LeaderLink, Set<ServerId>> confirmations = new HashMap<>();
 
@@ -101,6 +104,7 @@ public final class RejoinChecker implements SimulationListener {
 
     @Override
     public void stopped(ServerView server, String why, boolean powerLost) {
+        supporters.remove(server.id());
         confirmations.keySet().removeIf(link -> link.leader().equals(server.id()));
         if (admitted.contains(server.id())) {
             counters.count("rejoin: stopped after its admission");
@@ -140,6 +144,8 @@ public final class RejoinChecker implements SimulationListener {
                 onMarker(server, reason, event);
             } else if (effect instanceof Effect.SendToPeer(LinkId link, PeerMessage.LeaderInfo _)) {
                 checkAdmission(server, config, link);
+            } else if (effect instanceof Effect.HistoryChosen) {
+                supporters.add(server.id());
             } else if (effect instanceof Effect.CannotRejoin(List<ServerId> withoutData)) {
                 checkCannotRejoin(server, withoutData);
             } else if (rejoining.contains(server.id())) {
@@ -178,11 +184,13 @@ public final class RejoinChecker implements SimulationListener {
             case Effect.SendNotification(ServerId _, ElectionNotification notification) ->
                 notification.state() == ServerState.LOOKING
                         && !config.isObserver(server.id())
+                        && (!supporters.contains(server.id())
+                                || notification.vote().leader().equals(server.id()))
                         && notification.vote().leader().value() >= 0
                         && !notification.vote().zxid().equals(Zxid.UNKNOWN);
             case Effect.StateChanged(ServerState state, String _) -> state == ServerState.LEADING;
             case Effect.SendToPeer(LinkId _, PeerMessage.LearnerInfo info) ->
-                heals && !info.report().rejoining();
+                heals && !info.report().rejoining() && !supporters.contains(server.id());
             case Effect.SendToClient _ -> true;
             default -> false;
         };
@@ -220,7 +228,10 @@ public final class RejoinChecker implements SimulationListener {
     /// vote, which cannot have the only copy of a committed txn.
     private void checkSetAside(TrackedServer server, Event event) {
         if (!(event instanceof Event.FromLeader(LinkId _, PeerMessage.LeaderInfo info))
-                || !(hasZooKeepers || !zab.isVoter(server.id()) || zab.isEstablished(info.newEpoch()))) {
+                || !(hasZooKeepers
+                        || supporters.contains(server.id())
+                        || !zab.isVoter(server.id())
+                        || zab.isEstablished(info.newEpoch()))) {
             throw Guarantee.I_SET_ASIDE.violation(
                     "server %s sets its files aside after %s, without a leader", server, event);
         }
@@ -232,7 +243,9 @@ public final class RejoinChecker implements SimulationListener {
         admitted.remove(server.id());
         counters.count("rejoin: completed");
         Loss loss = losses.remove(server.id());
-        if (loss == null || !server.configFiles.current().isVoter(server.id())) {
+        if (supporters.remove(server.id())
+                || loss == null
+                || !server.configFiles.current().isVoter(server.id())) {
             return;
         }
         TxnHistory committed = loss.history();

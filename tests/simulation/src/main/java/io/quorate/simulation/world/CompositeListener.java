@@ -5,12 +5,13 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
 import io.quorate.zab.quorum.EnsembleConfig;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Forwards each call to several listeners, in order.
 public class CompositeListener implements SimulationListener {
-    private final List<SimulationListener> all = new ArrayList<>();
+    /// A listener may replace the list while it is called.
+    private final List<SimulationListener> all = new CopyOnWriteArrayList<>();
 
     public final void add(SimulationListener... listeners) {
         all.addAll(List.of(listeners));

@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -15,13 +16,13 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /// A copy of the files in a server's data directories that are not empty.
-final class DataFiles {
+public final class DataFiles {
     private static final String LOG = "log.";
     private static final String SNAPSHOT = "snapshot.";
 
     private final Map<Path, byte[]> contents = new TreeMap<>();
 
-    DataFiles(FaultyDisk disk) {
+    public DataFiles(FaultyDisk disk) {
         // Reading the copy triggers none of the disk's faults.
         FaultyDisk copy = disk.copy();
         for (Path top : List.of(Machine.DATA, Machine.LOGS)) {
@@ -36,6 +37,10 @@ final class DataFiles {
                 throw new UncheckedIOException(e);
             }
         }
+    }
+
+    public Map<Path, byte[]> contents() {
+        return Collections.unmodifiableMap(contents);
     }
 
     /// All files but the older snapshots and logs, and those that a server has kept for the operator. Most files are of

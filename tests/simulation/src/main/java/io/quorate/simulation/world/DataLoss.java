@@ -24,6 +24,8 @@ public final class DataLoss {
     private final World world;
     private final Map<ServerId, FaultyDisk> copies = new TreeMap<>();
 
+    private boolean mayHaveLostMajority;
+
     DataLoss(World world) {
         this.world = world;
     }
@@ -55,6 +57,7 @@ public final class DataLoss {
     /// Like {@link #damage(int, Damage)}, even if the intact disks are no quorum then.
     public void damageAny(int server, Damage kind) {
         if (isOnlyHealingServers() && world.recoveredEpoch() == 0 && !hasRolledBackServer()) {
+            mayHaveLostMajority |= !isTolerated(machine(server));
             damage(machine(server), kind);
         }
     }
@@ -161,6 +164,14 @@ public final class DataLoss {
         } else {
             wipe(server);
         }
+    }
+
+    /// Gives a stopped server any files, beyond all limits. Only for a world without checkers.
+    public void replaceFiles(int server, Map<Path, byte[]> files) {
+        Machine machine = machine(server);
+        machine.wipe(true);
+        files.forEach(machine.disk()::put);
+        machine.diskState().onDamaged();
     }
 
     /// Copies an intact disk as a power failure would leave it.
@@ -282,6 +293,11 @@ public final class DataLoss {
         return world.setting().guards().healsFromPeers()
                 && world.setting().others().isEmpty()
                 && !world.setting().standalone();
+    }
+
+    /// Whether the intact disks may have been no quorum at some time.
+    public boolean mayHaveLostMajority() {
+        return mayHaveLostMajority;
     }
 
     /// Whether so many servers cannot vote that only a recovery helps.

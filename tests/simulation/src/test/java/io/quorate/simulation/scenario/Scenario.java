@@ -71,10 +71,10 @@ final class Scenario {
     }
 
     /// Without checkers.
-    private Scenario(EnsembleSettings setting) {
+    private Scenario(EnsembleSettings setting, RandomStreams randomStreams) {
         checked = null;
         CompositeListener listeners = new CompositeListener();
-        world = new World(setting, new RandomStreams(1), listeners, ModelDisk::at);
+        world = new World(setting, randomStreams, listeners, ModelDisk::at);
         faults = new FaultInjector(world);
         trace = new Trace(world.scheduler()::nowNanos, TRACED_STEPS);
         listeners.add(trace);
@@ -112,7 +112,13 @@ final class Scenario {
 
     /// An ensemble without checkers, for servers that start with existing data or receive illegal messages.
     static Scenario unchecked(int servers) {
-        return new Scenario(settings(servers).build());
+        return unchecked(servers, 1, _ -> {});
+    }
+
+    static Scenario unchecked(int servers, long seed, Consumer<EnsembleSettings.Builder> changes) {
+        EnsembleSettings.Builder settings = settings(servers);
+        changes.accept(settings);
+        return new Scenario(settings.build(), new RandomStreams(seed));
     }
 
     /// A mixed ensemble whose ZooKeeper models have the given bugs.
@@ -142,7 +148,7 @@ final class Scenario {
         EnsembleSettings.Builder settings = settings(servers);
         settings.membership = new Membership(true, 0, spares, false, 0);
         settings.others = new ZooKeeperPeers(others, Set.of(), ZooKeeperPeers.MIN_DEPTH_LIMIT);
-        return new Scenario(settings.build());
+        return new Scenario(settings.build(), new RandomStreams(1));
     }
 
     private static EnsembleSettings.Builder settings(int servers) {
@@ -151,6 +157,10 @@ final class Scenario {
         settings.extensions = true;
         settings.maxRecordBytes = LARGEST_TXN_BYTES;
         return settings;
+    }
+
+    Trace trace() {
+        return trace;
     }
 
     World world() {

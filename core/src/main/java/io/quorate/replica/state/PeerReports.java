@@ -5,24 +5,29 @@ import io.quorate.protocol.peer.PeerReport;
 import io.quorate.replica.Effect;
 import io.quorate.replica.GuardSettings;
 import io.quorate.replica.Recovered;
+import io.quorate.replica.Rejoining;
 import io.quorate.replica.Roster;
 import io.quorate.replica.Settings;
-import java.util.Collections;
+import io.quorate.zab.quorum.Configurations;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// What the servers tell each other in their {@link PeerReport}s: the latest recovery, the former members, who is
 /// rejoining, and the memory limits. Each server passes on the first two, so that one survivor is enough to know them.
-public final class Members {
+public final class PeerReports {
     /// Bounds the memory for non-members, because any peer can claim any server id.
     private static final int MAX_NON_MEMBERS = 100;
 
     /// The time of a backup that is further in the future comes from a wrong clock, and would hide all later backups.
     private static final long MAX_SKEW_MILLIS = TimeUnit.HOURS.toMillis(1);
+
+    /// Each new time is written to disk on every voter, so a backup that keeps following counts only this often.
+    private static final long FOLLOWING_BACKUP_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
     private final ServerId self;
     private final GuardSettings guards;
@@ -39,12 +44,15 @@ public final class Members {
     private Map<ServerId, Long> publishedLimits = Map.of();
     private long ownLimitBytes;
     private long recoveredEpoch;
-    private long birthMillis;
+    private long historyId;
     private long lastBackupMillis;
     private long joinedMillis;
     private Roster saved;
 
-    Members(Settings settings, Recovered recovered, Membership membership, Outbox outbox) {
+    /// The configurations for which this server has last listed itself as a former member, if it votes in them.
+    private @Nullable Configurations enrolledIn;
+
+    PeerReports(Settings settings, Recovered recovered, Membership membership, Outbox outbox) {
         self = settings.self();
         guards = settings.guards();
         this.membership = membership;
@@ -55,14 +63,14 @@ public final class Members {
         boolean fitsHistory = !recovered.mayVote() || recovered.currentEpoch() >= Math.max(1, saved.recoveredEpoch());
         if (fitsHistory && guards.healsFromPeers()) {
             recoveredEpoch = saved.recoveredEpoch();
-            birthMillis = saved.birthMillis();
+            historyId = saved.birthMillis();
             joinedMillis = saved.joinedMillis();
             former.addAll(saved.formerMembers());
         }
     }
 
     /// Records the report of another server. Call {@link #save} afterwards.
-    void onReport(ServerId from, PeerReport report) {
+    void onReport(ServerId from, PeerReport report, long nowMillis) {
         boolean isMember = membership.configurations().member(from) != null;
         if (from.equals(self)) {
             return;
@@ -72,14 +80,18 @@ public final class Members {
         } else if (isMember || memoryLimits.size() < MAX_NON_MEMBERS) {
             memoryLimits.put(from, report.memoryLimitBytes());
         }
-        if (!isMember || !guards.healsFromPeers()) {
-            return;
+        if (isMember) {
+            recordBackup(report.lastBackupMillis(), nowMillis);
         }
-        if (report.rejoining()) {
+        if (isMember && report.rejoining() && guards.healsFromPeers()) {
             rejoining.add(from);
         } else {
             rejoining.remove(from);
         }
+    }
+
+    /// Records what a member knows about the past of this server's history.
+    void onRoster(ServerId from, PeerReport report) {
         if (report.recoveredEpoch() > recoveredEpoch) {
             recoveredEpoch = report.recoveredEpoch();
             former.clear();
@@ -91,12 +103,29 @@ public final class Members {
         }
     }
 
+    /// Lists this server, which has the history of `leader`, as a former member.
+    void enroll(@Nullable ServerId leader) {
+        enrolledIn = membership.configurations();
+        if (enrolledIn.voterIds().size() > 1) {
+            addFormer(self);
+        }
+        // The leader's report may have come before its configuration. Only voters are sent each change of it.
+        if (leader != null && enrolledIn.isVoter(self)) {
+            addFormerReportedBy(leader);
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // configurations are immutable, and are replaced when they change
+    boolean isEnrolled() {
+        return enrolledIn == membership.configurations();
+    }
+
     /// Adds the former members in the last report of `member`, as far as they are voters now.
-    void addFormerReportedBy(ServerId member) {
+    private void addFormerReportedBy(ServerId member) {
         reportedFormer.getOrDefault(member, List.of()).forEach(this::addFormer);
     }
 
-    void addFormer(ServerId server) {
+    private void addFormer(ServerId server) {
         if (guards.healsFromPeers() && membership.configurations().isVoter(server)) {
             former.add(server);
         }
@@ -109,7 +138,7 @@ public final class Members {
             publishedLimits = Map.copyOf(memoryLimits);
         }
         Map<ServerId, Long> ownLimit = ownLimitBytes == 0 ? Map.of() : Map.of(self, ownLimitBytes);
-        Roster roster = new Roster(recoveredEpoch, former, ownLimit, birthMillis, lastBackupMillis, joinedMillis);
+        Roster roster = new Roster(recoveredEpoch, former, ownLimit, historyId, lastBackupMillis, joinedMillis);
         if (!roster.equals(saved)) {
             saved = roster;
             outbox.emit(new Effect.SaveRoster(roster));
@@ -121,8 +150,20 @@ public final class Members {
         return lastBackupMillis;
     }
 
+    /// A backup has everything that this server has committed.
+    ///
+    /// @param isRepeated whether it keeps following, and has been counted before
+    /// @return whether the time has been recorded
+    boolean onBackup(boolean isRepeated, long nowMillis) {
+        boolean counts = !isRepeated || Math.abs(nowMillis - lastBackupMillis) >= FOLLOWING_BACKUP_MILLIS;
+        if (counts) {
+            recordBackup(nowMillis, nowMillis);
+        }
+        return counts;
+    }
+
     /// @param takenMillis 0 for none
-    void onBackup(long takenMillis, long nowMillis) {
+    private void recordBackup(long takenMillis, long nowMillis) {
         long latest = nowMillis + MAX_SKEW_MILLIS;
         if (takenMillis > 0 && takenMillis <= latest && (takenMillis > lastBackupMillis || lastBackupMillis > latest)) {
             lastBackupMillis = takenMillis;
@@ -137,19 +178,28 @@ public final class Members {
         joinedMillis = millis;
     }
 
-    long birthMillis() {
-        return birthMillis;
+    long historyId() {
+        return historyId;
     }
 
-    void setBirthMillis(long millis) {
-        birthMillis = guards.healsFromPeers() ? millis : 0;
+    void setHistoryId(long millis) {
+        historyId = guards.healsFromPeers() ? millis : 0;
     }
 
-    PeerReport report(boolean isRejoining, boolean showsBirth) {
+    /// A foreign history replaces this server's, which has reached `epoch`. A later recovery is of the foreign one.
+    void forgetHistory(long epoch) {
+        if (recoveredEpoch <= epoch) {
+            recoveredEpoch = 0;
+            former.clear();
+            reportedFormer.clear();
+        }
+    }
+
+    PeerReport own(boolean isRejoining, boolean offersId) {
         return new PeerReport(
                 isRejoining && guards.healsFromPeers(),
                 recoveredEpoch,
-                showsBirth ? birthMillis : 0,
+                offersId ? historyId : 0,
                 // A leader of release 0.3.0 would apply an observer's limit.
                 membership.isObserver() ? 0 : ownLimitBytes,
                 lastBackupMillis,
@@ -165,9 +215,18 @@ public final class Members {
         return former.contains(server);
     }
 
-    /// The other servers that are known to be rejoining.
-    Set<ServerId> rejoining() {
-        return Collections.unmodifiableSet(rejoining);
+    Rejoining rejoining(VotingState own, boolean hasLeader) {
+        if (own instanceof VotingState.Voting && rejoining.isEmpty()) {
+            return Rejoining.NONE;
+        }
+        List<ServerId> voters = membership.config().voterIds();
+        List<ServerId> without = voters.stream()
+                .filter(voter -> voter.equals(self) ? own instanceof VotingState.Abstaining : rejoining.contains(voter))
+                .toList();
+        List<ServerId> others =
+                voters.stream().filter(voter -> !without.contains(voter)).toList();
+        return new Rejoining(
+                own.reason(), without, !hasLeader && !membership.config().isQuorum(others));
     }
 
     /// The memory limit of each other server that has reported one since this server's start. They are not saved, so

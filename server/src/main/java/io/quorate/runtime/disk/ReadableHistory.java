@@ -1,10 +1,9 @@
-package io.quorate.runtime.survivor;
+package io.quorate.runtime.disk;
 
 import io.quorate.model.Zxid;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnCodec;
-import io.quorate.runtime.disk.TreeRecovery;
 import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
@@ -44,8 +43,8 @@ public record ReadableHistory(Tree tree, @Nullable Instant lastChange, List<Stri
 
     /// Changes no file.
     ///
-    /// @throws StorageFailure if no state can be read, or for another reason than damage
-    static ReadableHistory read(Disk real, Path dataDir, Path logDir, StorageSettings settings, TtlForms forms)
+    /// @throws StorageFailure for another reason than damage
+    public static ReadableHistory read(Disk real, Path dataDir, Path logDir, StorageSettings settings, TtlForms forms)
             throws IOException {
         try (DataDirectory trial = DataDirectory.open(new OverlayDisk(real), dataDir, logDir, settings)) {
             RecoveredState<Tree> loaded = trial.loadToleratingDamage(new TreeRecovery(forms));
@@ -55,6 +54,17 @@ public record ReadableHistory(Tree tree, @Nullable Instant lastChange, List<Stri
             }
             List<LoggedTxn> recent = loaded.recent();
             return new ReadableHistory(loaded.state(), timeOf(recent.isEmpty() ? null : recent.getLast()), List.of());
+        }
+    }
+
+    /// The last zxid that can be read in a directory that has failed to load. Changes no file.
+    static Zxid endOf(DataDirectory damaged) {
+        try {
+            return readDamaged(new OverlayDisk(damaged.disk()), damaged, TtlForms.MARKED, "")
+                    .tree()
+                    .zxid();
+        } catch (StorageFailure | IOException unreadable) {
+            return Zxid.ZERO;
         }
     }
 
@@ -90,8 +100,9 @@ public record ReadableHistory(Tree tree, @Nullable Instant lastChange, List<Stri
             }
         });
         if (base == null && !replay.matchesLastDigest() && !(settings.trustEmptySnapshot() && unreadable.isEmpty())) {
-            throw StorageFailure.unusable(
-                    "there is no readable snapshot in " + snapshots + ", and no log from the first txn on in " + logs);
+            String nothing =
+                    "there is no readable snapshot in " + snapshots + ", and no log from the first txn on in " + logs;
+            return new ReadableHistory(Tree.initial(), null, List.of(nothing));
         }
         return new ReadableHistory(replay.tree, timeOf(replay.last), List.copyOf(cutOff));
     }

@@ -1,0 +1,76 @@
+package io.quorate.protocol.peer;
+
+import io.quorate.model.Zxid;
+import io.quorate.protocol.JuteReader;
+import io.quorate.protocol.JuteWriter;
+import java.util.List;
+
+/// The history on a server's disk, whether or not the server may vote with it. Part of a {@link PeerReport}, encoded in
+/// the order of its components.
+///
+/// @param epoch the server's current epoch
+/// @param last the last zxid; in damaged files, the last one that can be read
+/// @param committed the last txn in damaged files that is known to be committed; otherwise {@link Zxid#ZERO}
+/// @param votes whether the server votes with this history
+/// @param written whether a client has ever changed the tree. Damaged files count as written
+/// @param provisional whether the history may have been begun by mistake, because it is unwritten or young
+public record HistorySummary(
+        Origin origin,
+        long epoch,
+        Zxid last,
+        Zxid committed,
+        boolean votes,
+        boolean damaged,
+        boolean written,
+        boolean provisional) {
+
+    /// Tells histories apart. Their epochs and zxids repeat, and cannot do that.
+    ///
+    /// @param id when the history's first leader was elected, since 1970; 0 if unknown, as with ZooKeeper's files
+    /// @param oldestMillis when its oldest top-level znode was created; `Long.MAX_VALUE` if there is none
+    public record Origin(long id, long oldestMillis) {
+
+        public boolean isForeignTo(Origin other) {
+            return (id != 0 && other.id != 0 && id != other.id) || predates(other) || other.predates(this);
+        }
+
+        /// A history into which older znodes were restored proves nothing.
+        private boolean predates(Origin other) {
+            return id == 0 && other.id != 0 && oldestMillis < other.id && other.oldestMillis >= other.id;
+        }
+    }
+
+    public HistorySummary withOrigin(Origin other) {
+        return new HistorySummary(other, epoch, last, committed, votes, damaged, written, provisional);
+    }
+
+    public boolean isForeignTo(HistorySummary other) {
+        return origin.isForeignTo(other.origin);
+    }
+
+    /// Whether a server must stop serving this history, because a voter has `other`.
+    public boolean yieldsTo(HistorySummary other) {
+        return provisional && other.written && isForeignTo(other) && (!written || other.origin.id < origin.id);
+    }
+
+    void write(JuteWriter out) {
+        out.writeLong(origin.id);
+        out.writeLong(origin.oldestMillis);
+        out.writeLong(epoch);
+        out.writeLong(last.value());
+        out.writeLong(committed.value());
+        List.of(votes, damaged, written, provisional).forEach(out::writeBoolean);
+    }
+
+    static HistorySummary read(JuteReader in) {
+        return new HistorySummary(
+                new Origin(in.readLong(), in.readLong()),
+                in.readLong(),
+                new Zxid(in.readLong()),
+                new Zxid(in.readLong()),
+                in.readBoolean(),
+                in.readBoolean(),
+                in.readBoolean(),
+                in.readBoolean());
+    }
+}

@@ -1,0 +1,41 @@
+package io.quorate.admin.conditions;
+
+import io.quorate.model.Sentence;
+import io.quorate.model.Zxid;
+import io.quorate.replica.Impasse;
+
+/// What the voters wait for, the command that ends the wait, and what that command loses.
+public final class ImpasseAdvice {
+    private ImpasseAdvice() {}
+
+    public static Sentence of(Impasse impasse) {
+        String servers = Amounts.list(impasse.servers());
+        return switch (impasse.cause()) {
+            case ABSENT_VOTERS ->
+                Sentence.of(
+                        "Start the missing voters (%s): they may have writes that the others lack. If they are lost for good, %s",
+                        servers, command(impasse));
+            case DIFFERENT_HISTORIES ->
+                Sentence.of(
+                        "Servers %s have writes of different histories. Stop the server whose data you need, run quorate recover ZOO_CFG --keep-members there, and start it. The other histories are kept aside, and are no longer served.",
+                        servers);
+            case DAMAGED_FILES ->
+                Sentence.of(
+                        "The newest data is in damaged files. To go on from what can be read, %s", command(impasse));
+            case NO_HISTORY ->
+                Sentence.of(
+                        "No voter has a history with which it may lead. Bring the data directories back, or %s",
+                        command(impasse));
+        };
+    }
+
+    private static Sentence command(Impasse impasse) {
+        return impasse.last().equals(Zxid.ZERO)
+                ? Sentence.of(
+                        "stop server %s, run quorate recover ZOO_CFG --keep-members --allow-empty there, and start it. The ensemble then has no znodes.",
+                        impasse.survivor())
+                : Sentence.of(
+                        "stop server %s, run quorate recover ZOO_CFG --keep-members there, and start it. Writes after zxid %s are then lost.",
+                        impasse.survivor(), impasse.last());
+    }
+}

@@ -37,7 +37,8 @@ final class Machines implements AutoCloseable {
                 .replace("localhost:8080", "127.0.0.1:" + member.adminPort())
                 .replace(" ID ", " " + member.id() + " ");
         for (Member other : ensemble.members()) {
-            here = here.replace("zk" + other.id() + ":2181", other.address());
+            here = here.replace("zk" + other.id() + ":2181", other.address())
+                    .replace("server.%d=zk%d:2888:3888".formatted(other.id(), other.id()), other.line());
         }
         assertThat(here).as("an address that is not the test's").doesNotContainPattern("zk\\d|:(2181|8080)\\b");
         return Flavor.withTestJvmFlags(Command.of("bash", "-o", "pipefail", "-c", here))
@@ -75,6 +76,10 @@ final class Machines implements AutoCloseable {
         member.kill();
         process(member).ifPresent(ProcessHandle::destroyForcibly);
         Eventually.holds(member + " has ended", () -> process(member).isEmpty());
+    }
+
+    static boolean serves(Member member) {
+        return Srvr.ask(member.clientPort()).isPresent();
     }
 
     /// Blocks until these servers serve, and one of them leads.

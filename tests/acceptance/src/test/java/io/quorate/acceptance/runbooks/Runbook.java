@@ -25,8 +25,12 @@ final class Runbook {
     private UnaryOperator<String> examples = UnaryOperator.identity();
 
     Runbook(String heading, Machines machines) throws IOException {
+        this("docs/troubleshooting.md", heading, machines);
+    }
+
+    Runbook(String file, String heading, Machines machines) throws IOException {
         this.machines = machines;
-        String page = Files.readString(Archive.CHECKOUT.resolve("docs/troubleshooting.md"));
+        String page = Files.readString(Archive.CHECKOUT.resolve(file));
         String[] parts = page.split("\n## " + heading + "\n", -1);
         assertThat(parts).as("the heading '%s'", heading).hasSize(2);
         BLOCK.matcher(parts[1].split("\n## ", -1)[0])
@@ -52,6 +56,14 @@ final class Runbook {
         var printed = new StringBuilder();
         members.forEach(member -> printed.append(command(member, block).run().succeeded()));
         return printed.toString();
+    }
+
+    void typeOnEach(List<Member> members, Runnable afterEach) {
+        String block = next();
+        for (Member member : members) {
+            String _ = command(member, block).run().succeeded();
+            afterEach.run();
+        }
     }
 
     /// Types the next block and answers its question.

@@ -20,7 +20,7 @@ import java.util.Map;
 /// @param progress that of an earlier {@link Effect.Progressed}, not necessarily the last
 /// @param syncsLog false if a power failure may remove txns that were reported as flushed
 /// @param mayStartEmpty false if only the operator may begin a history: `db.autocreate=false`
-/// @param readable the last zxid that can be read in damaged files; otherwise {@link Zxid#ZERO}
+/// @param readable what can be read in damaged files
 public record Recovered(
         Tree tree,
         List<LoggedTxn> recent,
@@ -34,7 +34,7 @@ public record Recovered(
         Progress progress,
         boolean syncsLog,
         boolean mayStartEmpty,
-        Zxid readable) {
+        ReadablePart readable) {
     public Recovered {
         peerTxnLimits = Map.copyOf(peerTxnLimits);
     }
@@ -43,6 +43,11 @@ public record Recovered(
     public boolean hasDigestMismatch() {
         TxnDigest expected = recent.isEmpty() ? null : recent.getLast().digest();
         return expected != null && expected.version() == TxnDigest.VERSION && !expected.equals(tree.digest());
+    }
+
+    /// @param oldestMillis when its oldest top-level znode was created; `Long.MAX_VALUE` if there is none
+    public record ReadablePart(Zxid last, long oldestMillis) {
+        public static final ReadablePart NONE = new ReadablePart(Zxid.ZERO, Long.MAX_VALUE);
     }
 
     /// @param bytes the total size of the replayed txns
@@ -65,7 +70,7 @@ public record Recovered(
                 Progress.NONE,
                 true,
                 mayVote,
-                Zxid.ZERO);
+                ReadablePart.NONE);
     }
 
     public boolean mayVote() {

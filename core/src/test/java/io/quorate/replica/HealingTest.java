@@ -383,6 +383,25 @@ final class HealingTest {
         assertThat(foreign.kept).hasSize(1);
     }
 
+    @Test
+    void unreadableWritesFromBeforeTheLastElectionMakeTheVotersWait() {
+        write(3, "/earlier");
+        ensemble.kill(1);
+        Zxid readable = ensemble.server(1).disk.last();
+        write(3, "/kept");
+        ensemble.kill(2, 3);
+        ensemble.startUntilServing(2, 3);
+        ensemble.pass(500);
+        for (long server = 2; server <= 3; server++) {
+            lose(server, Loss.DAMAGED);
+            ensemble.server(server).disk.loseTxnsAfter(readable);
+        }
+        ensemble.startAll();
+        ensemble.pass(5000);
+
+        assertThat(ensemble.leader()).isNull();
+    }
+
     /// Servers 2 and 3 come back empty while server 1 is down. Both histories are in epoch 1.
     private void beginASecondHistory() {
         write(3, "/first");

@@ -171,7 +171,7 @@ final class TestDisk {
                     progress,
                     true,
                     true,
-                    last());
+                    new Recovered.ReadablePart(last(), Long.MAX_VALUE));
         }
         Rejoin reason = mayVote ? rejoin : Rejoin.EMPTY;
         return new Recovered(
@@ -187,7 +187,7 @@ final class TestDisk {
                 progress,
                 syncsLog,
                 mayVote,
-                Zxid.ZERO);
+                Recovered.ReadablePart.NONE);
     }
 
     private Tree tree() {

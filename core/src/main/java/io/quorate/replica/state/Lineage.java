@@ -9,6 +9,7 @@ import io.quorate.protocol.peer.HistorySummary.Origin;
 import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
+import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
@@ -31,7 +32,7 @@ public final class Lineage {
     private static final int SAMPLED_ZNODES = 16;
 
     private final ServerId self;
-    private final Zxid readable;
+    private final Recovered.ReadablePart readable;
     private final History history;
     private final Membership membership;
     private final PeerReports reports;
@@ -43,10 +44,9 @@ public final class Lineage {
 
     private boolean isLeading;
 
-    /// @param readable the last zxid that can be read in damaged files
     Lineage(
             ServerId self,
-            Zxid readable,
+            Recovered.ReadablePart readable,
             History history,
             Membership membership,
             PeerReports reports,
@@ -83,10 +83,18 @@ public final class Lineage {
         boolean isFinal = hasTxns()
                 || marks.wasStandalone()
                 || (reports.isFormer(self) && (history.currentEpoch() > 0 || isDamaged))
-                || (isDamaged && readable.isAfter(Zxid.ZERO));
+                || (isDamaged && readable.last().isAfter(Zxid.ZERO));
         Origin origin = originOf(isFinal ? reports.historyId() : 0, history.tree());
         if (isDamaged) {
-            return new HistorySummary(origin, readable.epoch(), readable, marks.committed(), false, true, true, false);
+            return new HistorySummary(
+                    new Origin(origin.id(), readable.oldestMillis()),
+                    readable.last().epoch(),
+                    readable.last(),
+                    marks.committed(),
+                    false,
+                    true,
+                    true,
+                    false);
         }
         Stat root = rootOf(history.tree()).stat();
         boolean isWritten = root.pzxid() > 0 || root.mzxid() > 0 || root.numChildren() > 1;

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// How far each server has come. The others' marks of this server show whether its files are an older copy. Its own
@@ -200,7 +201,14 @@ final class Marks {
         Zxid mark = own().zxid();
         Zxid last = history.lastLogged();
         if (isDamaged) {
-            return mark.isEpochStart() ? Zxid.ZERO : mark;
+            // An epoch without txns has committed the history with which it began.
+            return Stream.concat(
+                            Stream.of(mark),
+                            epochs.stream()
+                                    .filter(start -> start.epoch() <= mark.epoch())
+                                    .map(EpochStart::after))
+                    .filter(zxid -> !zxid.isEpochStart())
+                    .reduce(Zxid.ZERO, Zxid::max);
         }
         if (mark.epoch() != history.currentEpoch() || (mark.isAfter(last) && !mark.isEpochStart())) {
             return Zxid.ZERO;

@@ -4,6 +4,8 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnCodec;
+import io.quorate.replica.Recovered;
+import io.quorate.replica.state.Lineage;
 import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
@@ -57,14 +59,15 @@ public record ReadableHistory(Tree tree, @Nullable Instant lastChange, List<Stri
         }
     }
 
-    /// The last zxid that can be read in a directory that has failed to load. Changes no file.
-    static Zxid endOf(DataDirectory damaged) {
+    /// What can be read in a directory that has failed to load. Changes no file.
+    static Recovered.ReadablePart partOf(DataDirectory damaged) {
         try {
-            return readDamaged(new OverlayDisk(damaged.disk()), damaged, TtlForms.MARKED, "")
-                    .tree()
-                    .zxid();
+            Tree tree = readDamaged(new OverlayDisk(damaged.disk()), damaged, TtlForms.MARKED, "")
+                    .tree();
+            return new Recovered.ReadablePart(
+                    tree.zxid(), Lineage.originOf(0, tree).oldestMillis());
         } catch (StorageFailure | IOException unreadable) {
-            return Zxid.ZERO;
+            return Recovered.ReadablePart.NONE;
         }
     }
 

@@ -84,7 +84,7 @@ public record StorageWork(
                 directory.progress().read(),
                 directory.settings().forceSync(),
                 directory.settings().autocreateDatabase(),
-                directory.damage() == null ? Zxid.ZERO : ReadableHistory.endOf(directory));
+                directory.damage() == null ? Recovered.ReadablePart.NONE : ReadableHistory.partOf(directory));
     }
 
     private static Rejoin rejoinOf(DataDirectory directory, RecoveredState<Tree> loaded) {

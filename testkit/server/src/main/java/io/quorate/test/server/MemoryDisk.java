@@ -42,7 +42,7 @@ final class MemoryDisk implements ServerDisk {
                 Progress.NONE,
                 true,
                 true,
-                Zxid.ZERO);
+                Recovered.ReadablePart.NONE);
     }
 
     @Override

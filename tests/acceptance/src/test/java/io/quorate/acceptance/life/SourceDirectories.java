@@ -57,7 +57,8 @@ final class SourceDirectories {
         }
         if (name.equals("own")) {
             // So server 3 has the newest history.
-            Ensemble.handOverTo(ensemble.member(3));
+            ensemble.stop();
+            ensemble.startLedBy(3);
         }
         StockClient.createThrough(ensemble.member(1), "/" + name + "-damaged");
         int _ = SteadyWrites.killDuring(ensemble, "/" + name + "-last");

@@ -82,6 +82,8 @@ public final class ElectionChecker implements SimulationListener {
         if (!known.isChanging()) {
             return;
         }
+        // The only voter sends its vote to no one.
+        votes.electors().add(winner.id());
         Zxid change = new Zxid(known.lastSeen().version());
         boolean mayBeCommitted = new QuorumRule(known.current())
                 .isQuorum(

@@ -81,8 +81,8 @@ export const CONDITIONS = {
   'This server has no leader, so clients can only read: %s.': '该服务器没有 leader，客户端只能读取：%s。',
   'This server has no leader and serves no clients: %s.': '该服务器没有 leader，无法提供服务：%s。',
   'Too many voters have lost their data: see quorate recover.': '丢失数据的投票服务器过多：请参见 quorate recover。',
-  'Do not recover again: this server joins when the recovered ensemble has a leader and lists it as a voter.':
-    '不要再次执行恢复：恢复后的集群选出 leader 并将该服务器列为投票服务器后，它会自动加入。',
+  'The ensemble has another history. Start its voters, and do not recover: this server joins when they have a leader that lists it as a voter.':
+    '集群使用的是另一份历史。请启动集群的投票服务器，不要执行恢复：集群选出 leader 并将该服务器列为投票服务器后，它会自动加入。',
   'Read this server\'s log: it says what the server waits for. Check that the quorum ports can be reached.':
     '查看该服务器的日志，了解它在等待什么。确认集群通信端口可达。',
   'Start the missing servers; if they run, check the network. If the majority is lost for good, run quorate recover on a survivor.':

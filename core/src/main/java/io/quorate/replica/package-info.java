@@ -12,13 +12,17 @@
 /// }
 /// ```
 ///
-/// | package | content | imports |
-/// | --- | --- | --- |
-/// | `state` | the history, membership and clock, which a server has in every role | |
-/// | `clients` | the processing of client requests | `state` |
-/// | `learner` | the parts of a follower or observer | `state`, `clients` |
-/// | `leader` | the parts of a leader or observer master | the three above |
-/// | `roles` | the replica, its roles and their phases | all of them |
+/// | package | content |
+/// | --- | --- |
+/// | `state` | the history, membership and clock, which a server has in every role |
+/// | `voting` | the right to vote |
+/// | `context` | creates the parts of those two |
+/// | `clients` | the processing of client requests |
+/// | `learner` | the parts of a follower or observer |
+/// | `leader` | the parts of a leader or observer master |
+/// | `roles` | the replica, its roles and their phases |
+///
+/// Each package imports only those above it.
 ///
 /// The same events always produce the same effects. An acknowledgement, vote or reply is sent only after the
 /// state that it reports is durable. A role never blocks: the result of a slow operation arrives as an event, and

@@ -6,6 +6,7 @@ import io.quorate.model.ErrorCode;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Requests;
+import io.quorate.replica.state.PeerSoftware;
 import io.quorate.replica.state.PeerTxnLimits;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Trees;
@@ -140,13 +141,13 @@ class PeerTxnLimitsTest {
         PeerTxnLimits limits =
                 new PeerTxnLimits(new ServerId(1), BY_FILE, Map.of(new ServerId(2), LARGE, new ServerId(3), LARGE));
         assertThat(limits.minBytes(members)).isEqualTo(LARGE);
-        assertThat(limits.possibleZooKeeper(members)).isNull();
+        assertThat(new PeerSoftware(limits).possibleZooKeeper(members)).isNull();
         limits.setFollowers(List.of(new ServerId(2), newcomer));
         assertThat(limits.minBytes(members)).isEqualTo(DEFAULT);
-        assertThat(limits.possibleZooKeeper(members)).isEqualTo(newcomer);
+        assertThat(new PeerSoftware(limits).possibleZooKeeper(members)).isEqualTo(newcomer);
         limits.setFollowers(List.of(new ServerId(2)));
         assertThat(limits.minBytes(members)).isEqualTo(LARGE);
-        assertThat(limits.possibleZooKeeper(members)).isNull();
+        assertThat(new PeerSoftware(limits).possibleZooKeeper(members)).isNull();
     }
 
     /// For example, after a rollback to ZooKeeper.

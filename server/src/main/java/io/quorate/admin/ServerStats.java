@@ -17,7 +17,6 @@ import io.quorate.transport.clients.statistics.Connections;
 import io.quorate.transport.quorum.LearnerConnection;
 import io.quorate.tree.Quota;
 import io.quorate.zab.quorum.Member;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -158,21 +157,6 @@ public interface ServerStats {
     /// ZooKeeper's trace mask. Tools can read and set it, but it has no effect here.
     AtomicLong traceMask();
 
-    /// Resets the server-wide counters and latencies.
-    default void resetTotals() {}
-
-    /// Resets the counters and latencies of each connection.
-    default void resetConnections() {}
-
-    /// Closes the session of a client that is connected to this server.
-    default void terminateSession(SessionId session) {}
-
-    /// Closes the connection from `remote`. The client can resume its session on another connection.
-    default void terminateConnection(InetSocketAddress remote) {}
-
-    /// Resets the counters and latencies of the connection from `remote`.
-    default void resetConnection(InetSocketAddress remote) {}
-
     /// Returns the synchronized observers that are connected to this server.
     default List<LearnerConnection> observers() {
         return List.of();
@@ -182,9 +166,6 @@ public interface ServerStats {
     default LearnerTimes learnerTimes() {
         return new LearnerTimes();
     }
-
-    /// Resets the traffic counters of the observers.
-    default void resetObservers() {}
 
     /// The settings `conf` shows.
     ///
@@ -241,4 +222,8 @@ public interface ServerStats {
 
     /// The settings that only a member of an ensemble has.
     record Membership(int initLimitTicks, int syncLimitTicks, int electionPort, int quorumPort) {}
+
+    default AdminOperations operations() {
+        return AdminOperations.NONE;
+    }
 }

@@ -46,7 +46,7 @@ record SessionsPage(ServerStats stats) {
             throw new HttpErrorException(
                     409, "Session " + id + " is not connected to this server. Close it in the console of its server.");
         }
-        stats.terminateSession(wanted.id());
+        stats.operations().terminateSession(wanted.id());
         return new Fields().with("closed", id);
     }
 

@@ -9,10 +9,10 @@ import io.quorate.replica.DisconnectReason;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Settings;
+import io.quorate.replica.context.ServerContext;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.ReplicaClock;
-import io.quorate.replica.state.ServerContext;
 import io.quorate.session.LocalSessions;
 import io.quorate.tree.Applied;
 import io.quorate.tree.Tree;
@@ -294,7 +294,7 @@ final class Hold {
                 leader.revalidate(client.session(), client.timeoutMillis());
             }
         }
-        leader.sync(held.getFirst().session(), 0, RequestPipeline.IMPLICIT_SYNC, List.of());
+        leader.sync(held.getFirst().session(), 0, RequestDispatcher.IMPLICIT_SYNC, List.of());
     }
 
     /// The leader that was sent the sync.

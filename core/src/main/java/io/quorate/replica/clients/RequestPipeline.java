@@ -1,52 +1,38 @@
 package io.quorate.replica.clients;
 
-import io.quorate.auth.AuthSettings;
-import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
-import io.quorate.operation.EagerAclCheck;
-import io.quorate.operation.Extensions;
-import io.quorate.operation.Operations;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
-import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.DisconnectReason;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.MemoryUse;
-import io.quorate.replica.NewSessions;
 import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Settings;
+import io.quorate.replica.context.ServerContext;
 import io.quorate.replica.fairness.ClientRule;
-import io.quorate.replica.state.History;
 import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.ReplicaClock;
-import io.quorate.replica.state.ServerContext;
 import io.quorate.session.LocalSessions;
 import io.quorate.session.SessionTracker;
 import io.quorate.tree.Applied;
 import io.quorate.watch.Watches;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Processes client requests on this server: session, operation, proposal, commit, reply.
-///
-/// The requests of a session are answered in order. A read waits only for earlier writes of its own session. A
-/// write is sent to the leader immediately and is answered when its txn has been applied on this server.
-/// Between two leaders, a {@link Hold} keeps the clients.
+/// The entry for all that concerns this server's clients. While there is a leader, it passes their requests to the
+/// {@link RequestDispatcher}. Between two leaders, a {@link Hold} keeps the clients.
 public final class RequestPipeline {
-    static final Request IMPLICIT_SYNC = new Request.PathOnly(OpCode.SYNC, "/");
 
     private final ServerContext context;
 
     private final Settings settings;
-    private final History history;
 
     private final ReplicaClock clock;
     private final Outbox outbox;
@@ -54,10 +40,9 @@ public final class RequestPipeline {
     private final Confirmations confirmations;
     private final ClientMemory memory;
     private final SessionHandshakes handshakes;
-    private final ClientAuthentication authentication;
     private final LocalSessions localSessions;
     private final AuditReporter audit;
-    private final ArrayDeque<Client> syncing = new ArrayDeque<>();
+    private final RequestDispatcher dispatcher;
     private final LargeReadThrottle throttle;
     private final Replies replies;
     private final RuleEnforcer rules;
@@ -71,7 +56,6 @@ public final class RequestPipeline {
     public RequestPipeline(ServerContext context) {
         this.context = context;
         settings = context.settings();
-        history = context.history();
 
         clock = context.clock();
         outbox = context.outbox();
@@ -81,11 +65,11 @@ public final class RequestPipeline {
         confirmations = clients.confirmations();
         memory = new ClientMemory(context, clients);
         handshakes = new SessionHandshakes(context, clients, admission, memory);
-        authentication = new ClientAuthentication(settings, outbox, clients);
         localSessions = context.localSessions();
         throttle = new LargeReadThrottle(settings.service().reads().room(), clients);
         replies = new Replies(context, clients, handshakes, audit, throttle, memory);
         rules = new RuleEnforcer(context, clients, this::terminate);
+        dispatcher = new RequestDispatcher(context, clients, memory, audit, replies, rules);
     }
 
     // ---- serving, holding and closing
@@ -115,7 +99,7 @@ public final class RequestPipeline {
         serve(leader);
         int resentWrites = 0;
         for (Client client : clients.all()) {
-            resentWrites += resend(client, leader);
+            resentWrites += dispatcher.resend(client, leader);
         }
         confirmations.open(
                 leader,
@@ -125,22 +109,6 @@ public final class RequestPipeline {
                 this::onReleased);
         ended.release(this::onReleased, this::onHandshake);
         ended.report(resentWrites);
-    }
-
-    /// Sends the client's unanswered writes and syncs again, and returns the number of writes.
-    private int resend(Client client, Upstream leader) {
-        int writes = 0;
-        for (Client.PendingRequest pending : client.queue()) {
-            if (pending.awaitsTxn()) {
-                leader.write(client.session(), pending.xid(), pending.request(), pending.identities());
-                if (writes++ == 0) {
-                    client.onResent(pending.xid());
-                }
-            } else if (pending.awaitsSync()) {
-                sync(client, pending.xid(), pending.request(), leader);
-            }
-        }
-        return writes;
     }
 
     /// The leader is lost. Holds the clients for the next one if that is enabled and safe; otherwise closes them.
@@ -154,7 +122,7 @@ public final class RequestPipeline {
             hold = new Hold(context, clients, replies, upstream, renewedNanos);
             upstream = null;
             handshakes.close();
-            syncing.clear();
+            dispatcher.onLeaderLost();
         } else {
             close();
         }
@@ -183,7 +151,7 @@ public final class RequestPipeline {
         clients.closeAll();
         audit.clear();
         handshakes.close();
-        syncing.clear();
+        dispatcher.onLeaderLost();
         throttle.clear();
     }
 
@@ -343,136 +311,13 @@ public final class RequestPipeline {
     }
 
     private void process(Client client, Event.ClientRequest received) {
-        if (upstream == null || client.isClosing()) {
-            return;
+        if (upstream != null && !client.isClosing()) {
+            dispatcher.dispatch(client, received, upstream);
         }
-        int xid = received.xid();
-        Request request = hideUnsupported(received.request(), upstream);
-        OpCode op = request.op();
-        if ((op == OpCode.AUTH || op == OpCode.SASL) && authenticates(client, xid, request)) {
-            rules.closeIfRefused(client);
-            return;
-        }
-        if (!authentication.checkAuthenticated(client, xid)) {
-            // The client was sent an error and disconnected.
-            return;
-        }
-        if (failsEagerAclCheck(client, request, upstream)) {
-            audit.onReply(client, request, ErrorCode.NO_AUTH, null);
-            clients.send(client, ServerMessage.Reply.failed(xid, Zxid.ZERO, ErrorCode.NO_AUTH));
-            return;
-        }
-        boolean awaitsLeader = submit(client, xid, request, op, upstream);
-        if (awaitsLeader || !client.queue().isEmpty()) {
-            client.queue().add(new Client.PendingRequest(xid, request, awaitsLeader, client.identities()));
-            if (op.kind() != OpCode.Kind.WRITE && !upstream.isRemote()) {
-                // This read will need the state after its session's last write, which is usually the newest.
-                history.keepNewestState();
-            }
-        } else {
-            replies.replyLocally(client, xid, request);
-        }
-    }
-
-    /// Handles credentials or a SASL token. Returns false for a throttled request, which has neither.
-    private boolean authenticates(Client client, int xid, Request request) {
-        switch (request) {
-            case Request.Auth auth -> {
-                if (!memory.refuses(client, auth)) {
-                    authentication.authenticate(client, xid, auth);
-                }
-            }
-            case Request.Sasl sasl -> authentication.onSaslToken(client, xid, sasl);
-            case Request.Malformed(OpCode op, String reason) ->
-                clients.closeConnection(
-                        client, DisconnectReason.AUTH_FAILED, "malformed %s request: %s".formatted(op, reason));
-            default -> {
-                return false;
-            }
-        }
-        return true;
     }
 
     public void onSaslEvaluated(Event.SaslEvaluated event) {
-        authentication.onSaslEvaluated(event);
-        rules.closeIfRefused(clients.byConnection(event.connection()));
-    }
-
-    /// Treats an extension operation as unknown unless extensions are enabled. Extension writes also need the
-    /// leader's support, because a leader without it would never reply.
-    private Request hideUnsupported(Request received, Upstream leader) {
-        if (!received.op().isExtension() && !(received instanceof Request.Multi)) {
-            return received;
-        }
-        boolean supported = settings.writes().extensions()
-                && (leader.supportsExtensions() || !Extensions.needsLeaderSupport(received));
-        return supported ? received : Extensions.asUnsupported(received);
-    }
-
-    /// Whether the eager ACL check rejects the write without involving the leader. It applies only if the client
-    /// has no pending request: an earlier write could grant the permission, and replies must stay in order.
-    private boolean failsEagerAclCheck(Client client, Request request, Upstream leader) {
-        AuthSettings auth = settings.auth();
-        return auth.eager()
-                && leader.isRemote()
-                && client.queue().isEmpty()
-                && EagerAclCheck.rejects(request, client.caller(), history.tree(), auth);
-    }
-
-    /// Sends the request to the leader if local state cannot answer it.
-    ///
-    /// @return whether the reply must wait for the leader
-    private boolean submit(Client client, int xid, Request request, OpCode op, Upstream leader) {
-        // Throttled and malformed requests are answered locally, except that a malformed multi consumes a zxid.
-        if (request instanceof Request.Throttled || (request instanceof Request.Malformed && op != OpCode.MULTI)) {
-            return false;
-        }
-        if (client.isReadOnly() && op != OpCode.CLOSE_SESSION) {
-            return false;
-        }
-        return switch (op.kind()) {
-            case WRITE -> {
-                if (op == OpCode.CLOSE_SESSION && localSessions.contains(client.session())) {
-                    client.markClosing();
-                    yield false;
-                }
-                upgradeSessionIfNeeded(request, client, leader);
-                leader.write(client.session(), xid, request, client.identities());
-                yield true;
-            }
-            case BARRIER -> {
-                sync(client, xid, request, leader);
-                yield true;
-            }
-            case READ -> op.showsState() && syncBeforeRead(client, xid, request, leader);
-            case SESSION, INTERNAL -> false;
-        };
-    }
-
-    /// @return whether the read must wait
-    private boolean syncBeforeRead(Client client, int xid, Request read, Upstream leader) {
-        if (settings.service().linearizableReads()) {
-            sync(client, xid, read, leader);
-            return true;
-        }
-        return leader.syncIfBehind(read) && syncing.add(client);
-    }
-
-    /// @param request a sync, or a linearizable read
-    private void sync(Client client, int xid, Request request, Upstream leader) {
-        syncing.add(client);
-        leader.sync(client.session(), xid, request.op() == OpCode.SYNC ? request : IMPLICIT_SYNC, client.identities());
-    }
-
-    /// Upgrades a local session to a global one just before it creates an ephemeral znode.
-    private void upgradeSessionIfNeeded(Request request, Client client, Upstream leader) {
-        SessionId session = client.session();
-        if (settings.service().newSessions() == NewSessions.UPGRADABLE
-                && localSessions.contains(session)
-                && Operations.needsGlobalSession(request)) {
-            confirmations.startTimeout(client);
-            leader.write(session, 0, new Request.CreateSession(localSessions.upgrade(session)), List.of());
-        }
+        dispatcher.onSaslEvaluated(event);
     }
 
     // ---- results from the leader
@@ -486,18 +331,10 @@ public final class RequestPipeline {
     public void onSyncsCompleted(int count) {
         for (int i = 0; i < count; i++) {
             if (hold == null) {
-                completeOldestSync();
+                dispatcher.completeOldestSync();
             } else {
                 resume(hold, hold.rejoinedLeader());
             }
-        }
-    }
-
-    private void completeOldestSync() {
-        Client client = syncing.poll();
-        if (client != null && clients.isConnected(client)) {
-            client.completeOldestSync();
-            replies.replyToQueuedRequests(client);
         }
     }
 

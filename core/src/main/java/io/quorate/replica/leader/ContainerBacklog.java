@@ -2,9 +2,9 @@ package io.quorate.replica.leader;
 
 import io.quorate.model.Zxid;
 import io.quorate.replica.CleanerSettings;
+import io.quorate.replica.context.ServerContext;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.ReplicaClock;
-import io.quorate.replica.state.ServerContext;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
 import io.quorate.zab.timer.Timeout;

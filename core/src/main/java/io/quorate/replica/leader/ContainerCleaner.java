@@ -2,7 +2,7 @@ package io.quorate.replica.leader;
 
 import io.quorate.model.Zxid;
 import io.quorate.replica.CleanerSettings;
-import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.context.ServerContext;
 import io.quorate.tree.Znode;
 import io.quorate.zab.timer.Timeout;
 import io.quorate.zab.timer.Timer;

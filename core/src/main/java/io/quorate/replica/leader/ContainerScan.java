@@ -2,7 +2,7 @@ package io.quorate.replica.leader;
 
 import io.quorate.model.Zxid;
 import io.quorate.operation.DeleteContainer;
-import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.context.ServerContext;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
 import java.util.concurrent.TimeUnit;

@@ -2,10 +2,10 @@ package io.quorate.replica.leader;
 
 import io.quorate.model.Zxid;
 import io.quorate.replica.FailoverSettings;
+import io.quorate.replica.context.ServerContext;
 import io.quorate.replica.state.DiskWatchdog;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.ReplicaClock;
-import io.quorate.replica.state.ServerContext;
 import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

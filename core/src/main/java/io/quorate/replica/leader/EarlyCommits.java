@@ -5,8 +5,8 @@ import io.quorate.model.ZnodePath;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.replica.context.ServerContext;
 import io.quorate.replica.state.History;
-import io.quorate.replica.state.ServerContext;
 import io.quorate.tree.Znode;
 import java.util.Collection;
 import java.util.HashMap;
@@ -85,7 +85,7 @@ public final class EarlyCommits {
                 return true;
             }
         }
-        return context.peerTxnLimits().possibleZooKeeper(context.membership().configurations()) != null;
+        return context.software().mayBeMixed(context.membership().configurations());
     }
 
     private boolean isQuorumWith(ServerId server) {

@@ -118,7 +118,7 @@ public final class GlobalSessions {
         return tracker.nextExpiryMillis();
     }
 
-    SortedMap<Long, List<SessionId>> expiries() {
+    public SortedMap<Long, List<SessionId>> expiries() {
         return tracker.expiries();
     }
 

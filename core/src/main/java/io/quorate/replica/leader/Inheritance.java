@@ -4,7 +4,7 @@ import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.PeerMessage.Expiry;
-import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.context.ServerContext;
 import io.quorate.session.ExpiryTable;
 import io.quorate.zab.quorum.Configurations;
 import java.util.LinkedHashMap;

@@ -9,10 +9,10 @@ import io.quorate.operation.WriteContext;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.replica.Settings;
+import io.quorate.replica.context.ServerContext;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.Outbox;
-import io.quorate.replica.state.PeerTxnLimits;
-import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.state.PeerSoftware;
 import io.quorate.zab.broadcast.Acks;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
@@ -33,13 +33,13 @@ final class Reconfiguration {
 
     private final Settings settings;
     private final Membership membership;
-    private final PeerTxnLimits peerTxnLimits;
+    private final PeerSoftware software;
     private final Outbox outbox;
 
     Reconfiguration(ServerContext context) {
         settings = context.settings();
         membership = context.membership();
-        peerTxnLimits = context.peerTxnLimits();
+        software = context.software();
         outbox = context.outbox();
     }
 
@@ -114,7 +114,7 @@ final class Reconfiguration {
     private void checkSecurePorts(EnsembleConfig requested) throws Refused {
         Configurations configurations = membership.configurations();
         Member secure = firstWithSecurePort(requested);
-        ServerId possibleZooKeeper = peerTxnLimits.possibleZooKeeper(configurations.propose(requested));
+        ServerId possibleZooKeeper = software.possibleZooKeeper(configurations.propose(requested));
         if (secure != null && possibleZooKeeper != null && firstWithSecurePort(configurations.current()) == null) {
             throw new Refused(
                     ErrorCode.BAD_ARGUMENTS,

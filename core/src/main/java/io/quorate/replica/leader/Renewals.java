@@ -5,9 +5,9 @@ import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.PeerMessage.Expiry;
 import io.quorate.replica.Settings;
 import io.quorate.replica.clients.RequestPipeline;
+import io.quorate.replica.context.ServerContext;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.ReplicaClock;
-import io.quorate.replica.state.ServerContext;
 import io.quorate.session.ExpiryTable;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -31,6 +31,7 @@ public final class Renewals {
     private final Collection<Learner> learners;
     private final PendingSyncs rounds;
     private final ExpiryTable table;
+    private final GlobalSessions sessions;
 
     /// Null once the former leader's expiry times are applied.
     private @Nullable Inheritance inheritance;
@@ -52,6 +53,11 @@ public final class Renewals {
         this.pipeline = pipeline;
         this.learners = learners;
         this.rounds = rounds;
+        sessions = new GlobalSessions(settings, context.localSessions(), clock, this::onExpiryChanged);
+    }
+
+    public GlobalSessions sessions() {
+        return sessions;
     }
 
     // ---- from one leader to the next
@@ -66,7 +72,7 @@ public final class Renewals {
 
     /// Starts the timeouts of all sessions. Call before a proposed configuration is activated, as the former leader
     /// may have confirmed renewals with a quorum of the old one.
-    void start(long newEpoch, GlobalSessions sessions) {
+    void start(long newEpoch) {
         epoch = settings.sessionGraceMillis() > 0 ? newEpoch : 0;
         quorumContactMillis = clock.nowMillis();
         history.tree().sessions().forEach(entry -> sessions.add(entry.getKey(), entry.getValue()));
@@ -96,7 +102,7 @@ public final class Renewals {
 
     // ---- during the epoch
 
-    void onExpiryChanged(SessionId session, long atMillis) {
+    private void onExpiryChanged(SessionId session, long atMillis) {
         if (epoch > 0) {
             changes.put(session, new Expiry(atMillis, false));
             if (inheritance != null) {
@@ -140,6 +146,11 @@ public final class Renewals {
         if (learner.keepsExpiries()) {
             packets.forEach(packet -> learner.send(packet));
         }
+    }
+
+    public void onRenew(Learner learner, Map<SessionId, Integer> touched) {
+        touched.forEach(sessions::touch);
+        onReport(learner);
     }
 
     /// A server has reported all activity of its sessions so far.

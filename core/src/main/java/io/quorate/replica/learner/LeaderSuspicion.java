@@ -4,11 +4,11 @@ import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.FailoverSettings;
+import io.quorate.replica.context.ServerContext;
 import io.quorate.replica.state.LeaderTimeout;
 import io.quorate.replica.state.ListeningTime;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.ReplicaClock;
-import io.quorate.replica.state.ServerContext;
 import io.quorate.replica.state.Silence;
 import io.quorate.zab.election.Election;
 import io.quorate.zab.timer.Timeout;
@@ -113,7 +113,7 @@ public final class LeaderSuspicion {
     /// Asks the other voters when the leader has become silent, and again with each heartbeat.
     public void onTick() {
         if (isSuspected() && isVoter()) {
-            election.suspectLeader();
+            election.notifier().suspectLeader();
         }
         long remainingNanos = silence.remainingNanos();
         check.start(

@@ -8,11 +8,11 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Status;
 import io.quorate.replica.clients.RequestPipeline;
+import io.quorate.replica.context.ServerContext;
 import io.quorate.replica.roles.leader.HandingOver;
 import io.quorate.replica.roles.leader.Leadership;
 import io.quorate.replica.roles.leader.Serving;
 import io.quorate.replica.state.Outbox;
-import io.quorate.replica.state.ServerContext;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 /// | --- | --- |
 /// | no quorum joins the new epoch in time, or can still join it | `Discovering`, `Establishing`, `Electors` |
 /// | a member has a higher epoch, or has lost the promise that the epoch rests on | `LearnerHandshakes` |
-/// | its quorum is silent or has left | `Heartbeats`; by ZooKeeper's limits, `Broadcast` |
+/// | its quorum is silent or has left | `Heartbeats`; by ZooKeeper's limits, `LeaderTicks` |
 /// | it is a successor, and its disk is slow | `Establishing` |
 /// | its disk has stalled, and is far behind or needed for a quorum or a restore | `Established` |
 /// | it hands over: on request, for its disk, or at the end of its zxids | `HandOver` |
-/// | its zxids run out and it cannot hand over | `Broadcast` |
+/// | its zxids run out and it cannot hand over | `Proposer` |
 /// | the configuration names another leader, or forbids this one | {@link Serving#advance} |
 /// | a restored snapshot is durable | `Restoring` |
 /// | it loses its right to vote | `Standing`, called by {@link Replica} |

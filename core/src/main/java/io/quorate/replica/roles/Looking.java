@@ -11,10 +11,10 @@ import io.quorate.replica.Rejoin;
 import io.quorate.replica.Rejoining;
 import io.quorate.replica.Settings;
 import io.quorate.replica.clients.RequestPipeline;
+import io.quorate.replica.context.ServerContext;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.ReplicaClock;
-import io.quorate.replica.state.ServerContext;
-import io.quorate.replica.state.VotingState;
+import io.quorate.replica.voting.VotingState;
 import io.quorate.zab.election.Election;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.timer.Timeout;
@@ -171,7 +171,7 @@ public final class Looking implements Role {
         }
         if (designated == null && election.hasChangedItsVote()) {
             // The candidate that had this vote may have won with it, and would wait for this server.
-            election.announceState();
+            election.notifier().announceState();
         }
         // The winner may have failed, or may not be able to receive. Its electors may have failed or left.
         long patienceNanos = isHandOver
@@ -193,7 +193,7 @@ public final class Looking implements Role {
     private boolean answersSoon() {
         return !(context.standing().state() instanceof VotingState.Abstaining)
                 && !context.membership().isObserver()
-                && context.peerTxnLimits().hasReported(election.vote().leader());
+                && !context.software().mayRunZooKeeper(election.vote().leader());
     }
 
     /// A damaged server waits `initLimit` before it gives up, because a recovered server may be starting.
@@ -247,7 +247,7 @@ public final class Looking implements Role {
                     last,
                     isHandOver ? Sentence.of("the former leader") : Sentence.of("the new configuration"));
             if (isHandOver) {
-                election.announceState();
+                election.notifier().announceState();
             }
         } else {
             lookForLeader();

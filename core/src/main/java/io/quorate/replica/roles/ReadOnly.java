@@ -12,7 +12,7 @@ import io.quorate.replica.Event;
 import io.quorate.replica.NewSessions;
 import io.quorate.replica.clients.RequestPipeline;
 import io.quorate.replica.clients.Upstream;
-import io.quorate.replica.state.ServerContext;
+import io.quorate.replica.context.ServerContext;
 import java.util.List;
 
 /// The role that serves read-only clients while the election continues.

@@ -16,6 +16,7 @@ import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Settings;
 import io.quorate.replica.Status;
 import io.quorate.replica.clients.RequestPipeline;
+import io.quorate.replica.context.ServerContext;
 import io.quorate.replica.fairness.ClientRule;
 import io.quorate.replica.roles.leader.Serving;
 import io.quorate.replica.state.History;
@@ -23,7 +24,6 @@ import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.PeerTxnLimits;
 import io.quorate.replica.state.ReplicaClock;
-import io.quorate.replica.state.ServerContext;
 import io.quorate.replica.state.SnapshotSchedule;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.Configurations;
@@ -72,7 +72,7 @@ public final class Replica {
                 recovered.replayed(),
                 new SplittableRandom(settings.seed()));
         pipeline = new RequestPipeline(context);
-        announceState = context.election()::announceStateTo;
+        announceState = context.election().notifier()::announceStateTo;
         role = new Looking(context, pipeline);
     }
 

@@ -24,7 +24,7 @@ public final class DiskWatchdog {
     private long waitedNanos;
     private long checkedAtNanos;
 
-    DiskWatchdog(Supplier<Settings> settings, History history, ReplicaClock clock, Outbox outbox) {
+    public DiskWatchdog(Supplier<Settings> settings, History history, ReplicaClock clock, Outbox outbox) {
         this.settings = settings;
         this.history = history;
         this.clock = clock;

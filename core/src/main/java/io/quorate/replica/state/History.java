@@ -63,7 +63,7 @@ public final class History {
 
     private Zxid newestRestored = Zxid.UNKNOWN;
 
-    History(Recovered recovered, RecentTxns recent, long watchHistoryBytes, Outbox outbox) {
+    public History(Recovered recovered, RecentTxns recent, long watchHistoryBytes, Outbox outbox) {
         this.outbox = outbox;
         tree = recovered.tree();
         this.recent = recent;

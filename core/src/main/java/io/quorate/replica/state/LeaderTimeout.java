@@ -39,7 +39,7 @@ public final class LeaderTimeout {
     private @Nullable Object scannedSessions;
     private long minSessionTimeoutNanos;
 
-    LeaderTimeout(Supplier<Settings> settings, History history, ReplicaClock clock) {
+    public LeaderTimeout(Supplier<Settings> settings, History history, ReplicaClock clock) {
         this.settings = settings;
         this.history = history;
         this.clock = clock;
@@ -119,7 +119,7 @@ public final class LeaderTimeout {
         return patienceNanos;
     }
 
-    void onSynchronized() {
+    public void onSynchronized() {
         doublings = 0;
         attempt.stop();
     }

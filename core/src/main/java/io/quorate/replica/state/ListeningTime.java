@@ -12,13 +12,13 @@ public final class ListeningTime {
     private long advancedAtNanos;
     private long nanos;
 
-    ListeningTime(FailoverSettings settings, ReplicaClock clock, DiskWatchdog disk) {
+    public ListeningTime(FailoverSettings settings, ReplicaClock clock, DiskWatchdog disk) {
         this.clock = clock;
         this.disk = disk;
         setHeartbeat(settings);
     }
 
-    void setHeartbeat(FailoverSettings settings) {
+    public void setHeartbeat(FailoverSettings settings) {
         heartbeatNanos = settings.heartbeatNanos();
     }
 

@@ -33,7 +33,7 @@ public final class Membership {
     /// The configuration in the tree that was recovered at startup.
     private final String recoveredConfig;
 
-    Membership(
+    public Membership(
             Settings settings,
             History history,
             Election election,
@@ -149,7 +149,7 @@ public final class Membership {
     }
 
     /// Whether every voter in another server's configuration is a voter here too.
-    boolean hasVotersOf(String text) {
+    public boolean hasVotersOf(String text) {
         try {
             return text.isEmpty()
                     || configurations

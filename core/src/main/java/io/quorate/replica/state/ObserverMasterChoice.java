@@ -34,7 +34,7 @@ public final class ObserverMasterChoice {
     }
 
     /// Whether all followers have been tried.
-    boolean allTried() {
+    public boolean allTried() {
         return untried.isEmpty();
     }
 }

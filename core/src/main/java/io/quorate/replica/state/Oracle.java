@@ -27,7 +27,7 @@ public final class Oracle {
     private boolean alone;
     private final Timer permission = new Timer(Timeout.ORACLE_PERMISSION);
 
-    Oracle(ServerId self, Membership membership, ReplicaClock clock, Outbox outbox) {
+    public Oracle(ServerId self, Membership membership, ReplicaClock clock, Outbox outbox) {
         this.self = self;
         this.membership = membership;
         this.clock = clock;

@@ -5,6 +5,7 @@ import io.quorate.protocol.peer.PeerReport;
 import io.quorate.replica.Effect;
 import io.quorate.replica.GuardSettings;
 import io.quorate.replica.Recovered;
+import io.quorate.replica.Rejoin;
 import io.quorate.replica.Rejoining;
 import io.quorate.replica.Roster;
 import io.quorate.replica.Settings;
@@ -52,7 +53,7 @@ public final class PeerReports {
     /// The configurations for which this server has last listed itself as a former member, if it votes in them.
     private @Nullable Configurations enrolledIn;
 
-    PeerReports(Settings settings, Recovered recovered, Membership membership, Outbox outbox) {
+    public PeerReports(Settings settings, Recovered recovered, Membership membership, Outbox outbox) {
         self = settings.self();
         guards = settings.guards();
         this.membership = membership;
@@ -70,7 +71,7 @@ public final class PeerReports {
     }
 
     /// Records the report of another server. Call {@link #save} afterwards.
-    void onReport(ServerId from, PeerReport report, long nowMillis) {
+    public void onReport(ServerId from, PeerReport report, long nowMillis) {
         boolean isMember = membership.configurations().member(from) != null;
         if (from.equals(self)) {
             return;
@@ -91,7 +92,7 @@ public final class PeerReports {
     }
 
     /// Records what a member knows about the past of this server's history.
-    void onRoster(ServerId from, PeerReport report) {
+    public void onRoster(ServerId from, PeerReport report) {
         if (report.recoveredEpoch() > recoveredEpoch) {
             recoveredEpoch = report.recoveredEpoch();
             former.clear();
@@ -104,7 +105,7 @@ public final class PeerReports {
     }
 
     /// Lists this server, which has the history of `leader`, as a former member.
-    void enroll(@Nullable ServerId leader) {
+    public void enroll(@Nullable ServerId leader) {
         enrolledIn = membership.configurations();
         if (enrolledIn.voterIds().size() > 1) {
             addFormer(self);
@@ -116,7 +117,7 @@ public final class PeerReports {
     }
 
     @SuppressWarnings("ReferenceEquality") // configurations are immutable, and are replaced when they change
-    boolean isEnrolled() {
+    public boolean isEnrolled() {
         return enrolledIn == membership.configurations();
     }
 
@@ -132,7 +133,7 @@ public final class PeerReports {
     }
 
     /// Persists the roster if it has changed.
-    void save() {
+    public void save() {
         former.removeIf(server -> membership.configurations().member(server) == null);
         if (!publishedLimits.equals(memoryLimits)) {
             publishedLimits = Map.copyOf(memoryLimits);
@@ -154,7 +155,7 @@ public final class PeerReports {
     ///
     /// @param isRepeated whether it keeps following, and has been counted before
     /// @return whether the time has been recorded
-    boolean onBackup(boolean isRepeated, long nowMillis) {
+    public boolean onBackup(boolean isRepeated, long nowMillis) {
         boolean counts = !isRepeated || Math.abs(nowMillis - lastBackupMillis) >= FOLLOWING_BACKUP_MILLIS;
         if (counts) {
             recordBackup(nowMillis, nowMillis);
@@ -170,24 +171,24 @@ public final class PeerReports {
         }
     }
 
-    long joinedMillis() {
+    public long joinedMillis() {
         return joinedMillis;
     }
 
-    void setJoinedMillis(long millis) {
+    public void setJoinedMillis(long millis) {
         joinedMillis = millis;
     }
 
-    long historyId() {
+    public long historyId() {
         return historyId;
     }
 
-    void setHistoryId(long millis) {
+    public void setHistoryId(long millis) {
         historyId = guards.healsFromPeers() ? millis : 0;
     }
 
     /// A foreign history replaces this server's, which has reached `epoch`. A later recovery is of the foreign one.
-    void forgetHistory(long epoch) {
+    public void forgetHistory(long epoch) {
         if (recoveredEpoch <= epoch) {
             recoveredEpoch = 0;
             former.clear();
@@ -195,7 +196,7 @@ public final class PeerReports {
         }
     }
 
-    PeerReport own(boolean isRejoining, boolean offersId) {
+    public PeerReport own(boolean isRejoining, boolean offersId) {
         return new PeerReport(
                 isRejoining && guards.healsFromPeers(),
                 recoveredEpoch,
@@ -211,22 +212,21 @@ public final class PeerReports {
         return recoveredEpoch;
     }
 
-    boolean isFormer(ServerId server) {
+    public boolean isFormer(ServerId server) {
         return former.contains(server);
     }
 
-    Rejoining rejoining(VotingState own, boolean hasLeader) {
-        if (own instanceof VotingState.Voting && rejoining.isEmpty()) {
+    public Rejoining rejoining(Rejoin own, boolean abstains, boolean hasLeader) {
+        if (own == Rejoin.NONE && rejoining.isEmpty()) {
             return Rejoining.NONE;
         }
         List<ServerId> voters = membership.config().voterIds();
         List<ServerId> without = voters.stream()
-                .filter(voter -> voter.equals(self) ? own instanceof VotingState.Abstaining : rejoining.contains(voter))
+                .filter(voter -> voter.equals(self) ? abstains : rejoining.contains(voter))
                 .toList();
         List<ServerId> others =
                 voters.stream().filter(voter -> !without.contains(voter)).toList();
-        return new Rejoining(
-                own.reason(), without, !hasLeader && !membership.config().isQuorum(others));
+        return new Rejoining(own, without, !hasLeader && !membership.config().isQuorum(others));
     }
 
     /// The memory limit of each other server that has reported one since this server's start. They are not saved, so

@@ -35,7 +35,7 @@ public final class PeerTxnLimits {
     private int minBytes = UNKNOWN;
 
     /// A server that reports no limit; null if all servers report one.
-    private @Nullable ServerId possibleZooKeeper;
+    private @Nullable ServerId withoutLimit;
 
     /// The versions of the configurations for which the cached results were computed.
     private long currentVersion;
@@ -88,8 +88,7 @@ public final class PeerTxnLimits {
         return bytes == NOT_REPORTED ? limits.assumedPeerBytes() : bytes;
     }
 
-    /// False for a server that may run ZooKeeper.
-    public boolean hasReported(ServerId server) {
+    boolean hasReported(ServerId server) {
         return reported.getOrDefault(server, NOT_REPORTED) != NOT_REPORTED;
     }
 
@@ -99,10 +98,10 @@ public final class PeerTxnLimits {
         return minBytes;
     }
 
-    /// A member or follower that reports no limit and may therefore run ZooKeeper; null if there is none.
-    public @Nullable ServerId possibleZooKeeper(Configurations members) {
+    @Nullable
+    ServerId withoutLimit(Configurations members) {
         recomputeIfStale(members);
-        return possibleZooKeeper;
+        return withoutLimit;
     }
 
     private void recomputeIfStale(Configurations members) {
@@ -113,7 +112,7 @@ public final class PeerTxnLimits {
             lastSeenVersion = members.lastSeen().version();
             limitingServer = self;
             minBytes = bytesOf(self);
-            possibleZooKeeper = null;
+            withoutLimit = null;
             members.current().members().keySet().forEach(this::include);
             members.lastSeen().members().keySet().forEach(this::include);
             followers.forEach(this::include);
@@ -122,7 +121,7 @@ public final class PeerTxnLimits {
 
     private void include(ServerId member) {
         if (!member.equals(self) && !hasReported(member)) {
-            possibleZooKeeper = member;
+            withoutLimit = member;
         }
         int bytes = bytesOf(member);
         if (bytes < minBytes) {

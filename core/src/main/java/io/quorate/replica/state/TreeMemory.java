@@ -59,7 +59,8 @@ public final class TreeMemory {
 
     private Mark newer = older;
 
-    TreeMemory(Settings settings, History history, Membership membership, PeerReports reports, ReplicaClock clock) {
+    public TreeMemory(
+            Settings settings, History history, Membership membership, PeerReports reports, ReplicaClock clock) {
         self = settings.self();
         own = new OwnMemoryLimit(settings.guards(), self, reports.savedMemoryLimits(), history.tree());
         reports.setMemoryLimit(own.bytes());
@@ -71,7 +72,7 @@ public final class TreeMemory {
     }
 
     /// The configured limit has changed. The tree has not grown under the new one.
-    void reload(GuardSettings guards, boolean isBroadcasting) {
+    public void reload(GuardSettings guards, boolean isBroadcasting) {
         own = new OwnMemoryLimit(guards, self, Map.of(), history.tree());
         own.review(history.tree(), isBroadcasting);
         reports.setMemoryLimit(own.bytes());

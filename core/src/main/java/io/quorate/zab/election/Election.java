@@ -7,16 +7,12 @@ import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.HistorySummary;
-import io.quorate.protocol.peer.PeerCapabilities;
-import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.timer.Timeout;
 import io.quorate.zab.timer.Timer;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -28,11 +24,6 @@ import org.jspecify.annotations.Nullable;
 public final class Election {
     /// How long a majority waits for a better vote. It does not wait if all awaited voters agree.
     static final long FINALIZE_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
-
-    private static final int FORMAT_WITH_CONFIG = 2;
-
-    /// Bounds the memory for non-voters, because any peer can claim any server id.
-    private static final int MAX_NON_VOTERS = 100;
 
     /// The backoff for resending a vote while no leader is elected. The interval starts at `minMillis` and
     /// doubles up to `maxMillis`.
@@ -49,12 +40,9 @@ public final class Election {
     private final ServerId self;
     private final ElectionOutput output;
     private final ResendBackoff backoff;
-    private final PeerCapabilities capabilities;
+    private final Notifier notifier;
     private Configurations configurations;
     private VoteOrder order;
-
-    /// Of the active configuration. Writing it for each notification took 3 % of a simulation's time.
-    private String configText;
 
     private ServerState state = ServerState.LOOKING;
     private boolean searching;
@@ -80,16 +68,12 @@ public final class Election {
     /// be the best candidate, with only its link to this one broken. Each new round would then fail at once.
     private boolean awaitsDisconnected;
 
-    /// When each non-voter was last answered during an election.
-    private final Map<ServerId, Long> nonVoterReplyNanos = new TreeMap<>();
-
     private final Timer resend = new Timer(Timeout.VOTE_RESEND);
     private long resendIntervalNanos;
     private final Timer finalizeWait = new Timer(Timeout.VOTE_FINALIZE);
     private final Timer lowerRoundPause = new Timer(Timeout.LOWER_ROUND);
     private Candidacy candidacy = new Candidacy();
     private @Nullable Sentence lastCount;
-    private PeerReport report = PeerReport.NONE;
 
     /// @param maxTxnBytes the largest txn that this server can read; its notifications report this limit
     public Election(
@@ -100,10 +84,9 @@ public final class Election {
             ElectionOutput output) {
         this.self = self;
         this.configurations = configurations;
-        configText = configurations.current().text();
         this.output = output;
         this.backoff = backoff;
-        capabilities = PeerCapabilities.ofServer(maxTxnBytes);
+        notifier = new Notifier(self, this, configurations, maxTxnBytes, output);
         order = new VoteOrder(configurations);
         thisRound = new ReceivedVotes(configurations);
         eligibility = new Eligibility(self, configurations, thisRound);
@@ -116,16 +99,15 @@ public final class Election {
     /// Sets the configurations that define the voters. This does not restart a running election.
     public void setConfigurations(Configurations configurations) {
         this.configurations = configurations;
-        configText = configurations.current().text();
         order = new VoteOrder(configurations);
         thisRound.setConfigurations(configurations);
         outOfElection.setConfigurations(configurations);
         eligibility.setConfigurations(configurations);
+        notifier.setConfigurations(configurations);
     }
 
-    /// Sets what later notifications say about this server.
-    public void setReport(PeerReport current) {
-        report = current;
+    public Notifier notifier() {
+        return notifier;
     }
 
     /// Starts a new round. The server votes for itself or, if it is not a voter, for no candidate.
@@ -218,6 +200,10 @@ public final class Election {
         return currentVote;
     }
 
+    Vote latestVote() {
+        return searching ? proposal : currentVote;
+    }
+
     /// Whether `voter` voted for the same leader as this server in the last completed election.
     public boolean isElectedBy(ServerId voter) {
         ReceivedVote received = thisRound.of(voter);
@@ -235,38 +221,6 @@ public final class Election {
     public void adoptEpoch(long epoch) {
         awaitsDisconnected = false;
         currentVote = new Vote(currentVote.leader(), currentVote.zxid(), currentVote.round(), epoch);
-    }
-
-    /// Tells the other voters this server's state. A voter that reconnects is sent the last notification again, which
-    /// after a handover would still name the former leader.
-    public void announceState() {
-        sendToVoters(notification(state, currentVote));
-    }
-
-    /// Otherwise observers get this server's report only when they look for a leader.
-    public void announceStateToObservers() {
-        if (!searching && configurations.isVoter(self)) {
-            configurations.current().members().keySet().stream()
-                    .filter(server -> !configurations.isVoter(server))
-                    .forEach(server -> output.send(server, notification(state, currentVote)));
-        }
-    }
-
-    /// Repeats this server's state or vote to a voter, if that is connected.
-    public void announceStateTo(ServerId server) {
-        if (configurations.isVoter(self) && configurations.isVoter(server) && !disconnected.contains(server)) {
-            output.send(server, notification(state, searching ? proposal : currentVote));
-        }
-    }
-
-    /// Asks the other voters whether they have lost the leader too. A voter that has sends the same notification, or
-    /// its vote if it is already looking. ZooKeeper's followers ignore the question.
-    public void suspectLeader() {
-        ElectionNotification notification = new ElectionNotification(
-                state, currentVote, FORMAT_WITH_CONFIG, configText, capabilities, true, report);
-        configurations.voterIds().stream()
-                .filter(voter -> !voter.equals(self) && !voter.equals(currentVote.leader()))
-                .forEach(voter -> output.send(voter, notification));
     }
 
     /// When {@link #onTick} is due.
@@ -296,7 +250,7 @@ public final class Election {
         } else if (resend.isDue(nowNanos)) {
             resendIntervalNanos = backoff.after(resendIntervalNanos);
             resend.start(nowNanos, resendIntervalNanos);
-            sendToVoters(currentProposal());
+            notifier.sendToVoters(currentProposal());
         }
     }
 
@@ -340,8 +294,9 @@ public final class Election {
     public void onNotification(ServerId from, ElectionNotification notification, long nowNanos) {
         disconnected.remove(from);
         if (!configurations.isVoter(from)) {
-            if (notification.state() == ServerState.LOOKING && (!searching || mayAnswer(from, nowNanos))) {
-                output.send(from, notification(state, withRound(currentVote, round)));
+            if (notification.state() == ServerState.LOOKING
+                    && (!searching || notifier.mayAnswer(from, nowNanos, backoff.first() / 2))) {
+                output.send(from, notifier.notification(state, withRound(currentVote, round)));
             }
             return;
         }
@@ -354,7 +309,7 @@ public final class Election {
             boolean hasMissed = notification.suspectsLeader()
                     && !notification.vote().leader().equals(currentVote.leader());
             if (notification.state() == ServerState.LOOKING || hasMissed) {
-                output.send(from, notification(state, currentVote));
+                output.send(from, notifier.notification(state, currentVote));
             }
             return;
         }
@@ -398,20 +353,6 @@ public final class Election {
                 && mayVote()) {
             output.send(from, currentProposal());
         }
-    }
-
-    /// Limits the rate of replies to a non-voter. Two looking servers that regard each other as non-voters would
-    /// otherwise reply to each other forever.
-    private boolean mayAnswer(ServerId nonVoter, long nowNanos) {
-        Long answeredAtNanos = nonVoterReplyNanos.get(nonVoter);
-        if (answeredAtNanos != null && nowNanos - answeredAtNanos < backoff.first() / 2) {
-            return false;
-        }
-        if (nonVoterReplyNanos.size() >= MAX_NON_VOTERS) {
-            nonVoterReplyNanos.clear();
-        }
-        nonVoterReplyNanos.put(nonVoter, nowNanos);
-        return true;
     }
 
     private void onLookingVote(ReceivedVote received, long nowNanos) {
@@ -519,13 +460,7 @@ public final class Election {
 
     private void propose(Vote vote) {
         proposal = vote;
-        sendToVoters(currentProposal());
-    }
-
-    private void sendToVoters(ElectionNotification notification) {
-        configurations.voterIds().stream()
-                .filter(voter -> !voter.equals(self))
-                .forEach(voter -> output.send(voter, notification));
+        notifier.sendToVoters(currentProposal());
     }
 
     /// Adds this server's own vote, if it is a voter, and checks for a quorum.
@@ -554,7 +489,7 @@ public final class Election {
     }
 
     private ReceivedVote ownVote() {
-        return new ReceivedVote(self, ServerState.LOOKING, proposal, FORMAT_WITH_CONFIG);
+        return new ReceivedVote(self, ServerState.LOOKING, proposal, Notifier.FORMAT_WITH_CONFIG);
     }
 
     /// Logs the vote count only when it has changed, because notifications are resent.
@@ -589,12 +524,8 @@ public final class Election {
         return !initial.zxid().equals(Zxid.UNKNOWN);
     }
 
-    private ElectionNotification notification(ServerState senderState, Vote vote) {
-        return new ElectionNotification(senderState, vote, FORMAT_WITH_CONFIG, configText, capabilities, false, report);
-    }
-
     private ElectionNotification currentProposal() {
-        return notification(ServerState.LOOKING, proposal);
+        return notifier.notification(ServerState.LOOKING, proposal);
     }
 
     private static Vote withRound(Vote vote, long round) {

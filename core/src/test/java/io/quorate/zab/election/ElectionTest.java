@@ -400,7 +400,7 @@ class ElectionTest {
     void suspicionGoesToTheOtherVotersAndIsAnsweredOnlyByLookingOnes() {
         startNew(three, 1, 2, 3);
         deliver();
-        server(1).suspectLeader();
+        server(1).notifier().suspectLeader();
         assertThat(wire).extracting(Message::to).containsExactly(new ServerId(2));
         ElectionNotification suspicion = wire.removeFirst().notification();
         server(2).onNotification(new ServerId(1), suspicion, now);

@@ -94,7 +94,7 @@ public record EnsembleCheck(
         }
         if (status.rejoining().reason() == Rejoin.SUPERSEDED) {
             return Sentence.of(
-                    "Do not recover again: this server joins when the recovered ensemble has a leader and lists it as a voter.");
+                    "The ensemble has another history. Start its voters, and do not recover: this server joins when they have a leader that lists it as a voter.");
         }
         List<ServerId> withData = reached.stream()
                 .filter(voter -> !status.rejoining().servers().contains(voter))

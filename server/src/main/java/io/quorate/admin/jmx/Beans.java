@@ -201,8 +201,8 @@ public final class Beans implements AutoCloseable {
                 .attribute("MaxClientCnxnsPerHost", () -> stats.configured().maxPerAddress())
                 .attribute("MinSessionTimeout", () -> stats.configured().minSessionTimeoutMillis())
                 .attribute("MaxSessionTimeout", () -> stats.configured().maxSessionTimeoutMillis())
-                .operation("resetStatistics", stats::resetTotals)
-                .operation("resetLatency", stats::resetTotals);
+                .operation("resetStatistics", stats.operations()::resetTotals)
+                .operation("resetLatency", stats.operations()::resetTotals);
     }
 
     private Bean leader() {

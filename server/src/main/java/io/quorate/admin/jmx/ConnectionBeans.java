@@ -84,9 +84,9 @@ final class ConnectionBeans {
                 .attribute("LastCxid", String.class, () -> Numbers.hex(row.get().lastXid()))
                 .attribute("LastZxid", String.class, () -> row.get().lastZxid().toString())
                 .attribute("LastResponseTime", String.class, () -> lastResponseTime(row.get()))
-                .operation("terminateSession", () -> stats.terminateSession(first.session()))
-                .operation("terminateConnection", () -> stats.terminateConnection(first.remote()))
-                .operation("resetCounters", () -> stats.resetConnection(first.remote()));
+                .operation("terminateSession", () -> stats.operations().terminateSession(first.session()))
+                .operation("terminateConnection", () -> stats.operations().terminateConnection(first.remote()))
+                .operation("resetCounters", () -> stats.operations().resetConnection(first.remote()));
     }
 
     private static String lastResponseTime(Connections.Row row) {

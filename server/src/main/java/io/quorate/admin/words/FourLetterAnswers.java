@@ -138,11 +138,11 @@ public final class FourLetterAnswers implements FourLetterWords {
             case LoadReport.WORD -> Json.of(LoadReport.of(stats).fields()) + "\n";
             case "dirs" -> "datadir_size: " + stats.snapshotBytes() + "\nlogdir_size: " + stats.logBytes() + "\n";
             case "srst" -> {
-                stats.resetTotals();
+                stats.operations().resetTotals();
                 yield "Server stats reset.\n";
             }
             case "crst" -> {
-                stats.resetConnections();
+                stats.operations().resetConnections();
                 yield "Connection stats reset.\n";
             }
             case "dump" ->

@@ -5,7 +5,7 @@ import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.replica.Recovered;
-import io.quorate.replica.state.Lineage;
+import io.quorate.replica.voting.Lineage;
 import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;

@@ -29,7 +29,7 @@ final class Commands {
         all = List.of(
                 Command.query("client_load load", () -> LoadReport.of(stats).fields()),
                 Command.query("configuration conf config", server::configuration),
-                Command.action("connection_stat_reset crst", stats::resetConnections),
+                Command.action("connection_stat_reset crst", stats.operations()::resetConnections),
                 Command.query("connections cons", server::connections),
                 Command.probe("dirs", server::directories),
                 Command.query("dump", sessions::dump),
@@ -42,12 +42,12 @@ final class Commands {
                 Command.probe("last_snapshot lsnp", server::lastSnapshot),
                 Command.probe("leader lead", ensemble::leader),
                 Command.probe("monitor mntr", server::monitor).always(),
-                Command.action("observer_connection_stat_reset orst", stats::resetObservers),
+                Command.action("observer_connection_stat_reset orst", stats.operations()::resetObservers),
                 Command.query("observers obsr", ensemble::observers),
                 Command.probe("ruok", Fields::new),
                 Command.probe("server_stats srvr", server::statistics),
                 new Command(List.of("set_trace_mask", "stmk"), server::setTraceMask, true, Command.Access.CHANGE),
-                Command.action("stat_reset srst", stats::resetTotals),
+                Command.action("stat_reset srst", stats.operations()::resetTotals),
                 Command.query("stats stat", server::statisticsWithConnections),
                 Command.query("system_properties sysp", server::systemProperties)
                         .always(),

@@ -34,7 +34,7 @@ final class ShedConnectionsCommand {
             return ProtectedCommand.SHED_CONNECTIONS.succeeded(execute(step(request.parameters()), stats), Map.of());
         }
         int percentage = percentage(request);
-        int shed = stats.shedConnections(percentage);
+        int shed = stats.operations().shedConnections(percentage);
         LOG.info("Closed {} client connections: an operator requested {} % of them", shed, percentage);
         Fields fields = new Fields().with("connections_shed", shed).with("percentage_requested", percentage);
         return ProtectedCommand.SHED_CONNECTIONS.succeeded(fields, Map.of());

@@ -1,5 +1,6 @@
 package io.quorate.runtime.monitoring;
 
+import io.quorate.admin.AdminOperations;
 import io.quorate.admin.RecentEvents;
 import io.quorate.admin.Secrets;
 import io.quorate.admin.ServerStats;
@@ -39,7 +40,6 @@ import io.quorate.zab.quorum.PeerAddress;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Collections;
 import java.util.Comparator;
@@ -53,7 +53,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The statistics and admin operations of a running server. The replica thread publishes its state here, and
+/// The statistics of a running server. The replica thread publishes its state here, and
 /// any thread may read it.
 public final class LiveServerStats implements ServerStats {
     /// ZooKeeper's default trace mask.
@@ -445,52 +445,32 @@ public final class LiveServerStats implements ServerStats {
     }
 
     @Override
-    public void resetTotals() {
-        measurements.reset();
-        learnerTimes().reset();
-        withClients(ClientListener::resetTotals);
+    public AdminOperations operations() {
+        return new LiveOperations(this);
     }
 
-    @Override
-    public void resetConnections() {
-        withClients(ClientListener::resetConnections);
+    @Nullable
+    ClientListener clientListener() {
+        return clients;
     }
 
-    @Override
-    public void terminateSession(SessionId session) {
-        post(new Event.SessionTerminated(session));
+    @Nullable
+    QuorumPort quorumPort() {
+        return learners;
     }
 
-    private void withClients(Consumer<ClientListener> action) {
+    void withClients(Consumer<ClientListener> action) {
         ClientListener listener = clients;
         if (listener != null) {
             action.accept(listener);
         }
     }
 
-    private void post(Event event) {
+    void post(Event event) {
         ReplicaAccess loop = replica;
         if (loop != null) {
             loop.post(event);
         }
-    }
-
-    @Override
-    public void terminateConnection(InetSocketAddress remote) {
-        withClients(listener -> listener.disconnect(remote));
-    }
-
-    /// Closes the given percentage of the client connections.
-    ///
-    /// @return the number of closed connections
-    public int shedConnections(int percentage) {
-        ClientListener listener = clients;
-        return listener == null ? 0 : listener.shed(percentage);
-    }
-
-    @Override
-    public void resetConnection(InetSocketAddress remote) {
-        withClients(listener -> listener.resetConnection(remote));
     }
 
     @Override
@@ -510,14 +490,6 @@ public final class LiveServerStats implements ServerStats {
     public LearnerTimes learnerTimes() {
         QuorumPort port = learners;
         return port == null ? new LearnerTimes() : port.learnerTimes();
-    }
-
-    @Override
-    public void resetObservers() {
-        QuorumPort port = learners;
-        if (port != null) {
-            status.learners().observing().keySet().forEach(port::resetTraffic);
-        }
     }
 
     private static long millisSince(long nanos) {

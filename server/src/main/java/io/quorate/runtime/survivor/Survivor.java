@@ -8,7 +8,7 @@ import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.replica.Roster;
-import io.quorate.replica.state.Lineage;
+import io.quorate.replica.voting.Lineage;
 import io.quorate.runtime.disk.ReadableHistory;
 import io.quorate.runtime.disk.RosterFile;
 import io.quorate.storage.Disk;

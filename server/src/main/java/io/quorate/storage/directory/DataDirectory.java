@@ -423,21 +423,8 @@ public final class DataDirectory implements Closeable {
     ///
     /// @throws StorageFailure if the purge fails; the log is not affected
     public void purge(int retainCount) {
-        if (damage != null) {
-            return;
-        }
-        try {
-            Purge purge = newPurge(retainCount).keepingHistory();
-            int rewrites = historyRewrites();
-            purge.verify();
-            boolean unused = unlessRewritten(rewrites, () -> {
-                List<Path> purged = purge.execute();
-                if (!purged.isEmpty()) {
-                    LOG.info("Purged {} files that newer snapshots make obsolete", purged.size());
-                }
-            });
-        } catch (IOException failure) {
-            throw new StorageFailure(Kind.SNAPSHOT, "cannot purge " + snapshotDirectory, failure);
+        if (damage == null) {
+            newPurge(retainCount).keepingHistory().executeIn(this);
         }
     }
 

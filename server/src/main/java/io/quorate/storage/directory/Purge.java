@@ -4,6 +4,7 @@ import io.quorate.model.Invariant;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.MalformedException;
 import io.quorate.storage.Disk;
+import io.quorate.storage.StorageFailure;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.log.LogReader;
 import io.quorate.storage.snapshot.SnapshotFile;
@@ -87,6 +88,22 @@ public final class Purge {
         List<Path> obsoleteFiles = obsoleteFiles();
         deleteAll(disk, obsoleteFiles);
         return obsoleteFiles;
+    }
+
+    /// Verifies and executes in the directory of a running server, unless its history is rewritten in between.
+    void executeIn(DataDirectory directory) {
+        try {
+            int rewrites = directory.historyRewrites();
+            verify();
+            boolean unused = directory.unlessRewritten(rewrites, () -> {
+                List<Path> purged = execute();
+                if (!purged.isEmpty()) {
+                    LOG.info("Purged {} files that newer snapshots make obsolete", purged.size());
+                }
+            });
+        } catch (IOException failure) {
+            throw new StorageFailure(StorageFailure.Kind.SNAPSHOT, "cannot purge " + snapshotDirectory, failure);
+        }
     }
 
     static void deleteAll(Disk disk, List<Path> files) throws IOException {

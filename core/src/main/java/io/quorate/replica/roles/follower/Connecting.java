@@ -7,9 +7,9 @@ import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
 import io.quorate.replica.clients.RequestPipeline;
+import io.quorate.replica.context.ServerContext;
 import io.quorate.replica.learner.LeaderLink;
 import io.quorate.replica.learner.LearnerRole;
-import io.quorate.replica.state.ServerContext;
 
 /// Sends FOLLOWERINFO or OBSERVERINFO, and checks the epoch that the leader proposes.
 public final class Connecting extends FollowerPhase {

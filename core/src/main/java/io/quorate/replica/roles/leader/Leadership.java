@@ -9,12 +9,12 @@ import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
 import io.quorate.replica.clients.RequestPipeline;
+import io.quorate.replica.context.ServerContext;
 import io.quorate.replica.leader.Broadcast;
 import io.quorate.replica.leader.ConnectedLearners;
 import io.quorate.replica.leader.Heartbeats;
 import io.quorate.replica.leader.Learner;
 import io.quorate.replica.leader.OutstandingProposals;
-import io.quorate.replica.state.ServerContext;
 import io.quorate.zab.discovery.Discovery;
 import java.util.List;
 import java.util.SortedMap;
@@ -141,9 +141,10 @@ public final class Leadership {
             case PeerMessage.FormerExpiries(var part) -> broadcast.renewals().onExpiries(learner, part);
             case PeerMessage.SessionMessage ignored
             when phase instanceof Establishing -> ignore(learner, "sent a session packet before it was synchronized");
-            case PeerMessage.LearnerPing(Zxid ignored, var touched) -> broadcast.onPingReply(learner, touched);
-            case PeerMessage.Renew(var touched) -> broadcast.onRenew(learner, touched);
-            case PeerMessage.Revalidate revalidate -> broadcast.revalidate(learner, revalidate);
+            case PeerMessage.LearnerPing(Zxid ignored, var touched) ->
+                broadcast.ticks().onPingReply(learner, touched);
+            case PeerMessage.Renew(var touched) -> broadcast.renewals().onRenew(learner, touched);
+            case PeerMessage.Revalidate revalidate -> broadcast.revalidations().revalidate(learner, revalidate);
             case PeerMessage.Forward forward -> broadcast.onForwardedRequest(learner, forward);
             case PeerMessage.HandOverRequest ignored
             when !learner.takesPartInFailover() -> ignore(learner, "asked for a handover before it was synchronized");
@@ -176,7 +177,7 @@ public final class Leadership {
     }
 
     public SortedMap<Long, List<SessionId>> expiries() {
-        return broadcast.expiries();
+        return broadcast.renewals().sessions().expiries();
     }
 
     public int outstandingProposals() {

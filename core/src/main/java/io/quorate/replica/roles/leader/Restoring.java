@@ -34,7 +34,7 @@ final class Restoring extends Established {
     void onTick() {
         checkDiskAndQuorum();
         if (leadership.failure() == null) {
-            leadership.stepDownFor(broadcast.onTick());
+            leadership.stepDownFor(broadcast.ticks().onTick());
         }
     }
 }

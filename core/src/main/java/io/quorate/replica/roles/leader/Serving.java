@@ -28,7 +28,7 @@ public final class Serving extends Established {
         context.election().adoptEpoch(epoch);
         if (context.election().vote().zxid().equals(Zxid.ZERO)) {
             // The birth of the history is final only now.
-            context.election().announceStateToObservers();
+            context.election().notifier().announceStateToObservers();
         }
         broadcast.start(epoch);
         heartbeats.start();
@@ -75,7 +75,7 @@ public final class Serving extends Established {
             handOver.check(broadcast.isEpochEnding());
         }
         if (leadership.failure() == null && leadership.phase() instanceof Serving) {
-            leadership.stepDownFor(broadcast.onTick());
+            leadership.stepDownFor(broadcast.ticks().onTick());
         }
     }
 

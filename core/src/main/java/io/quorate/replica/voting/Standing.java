@@ -1,4 +1,4 @@
-package io.quorate.replica.state;
+package io.quorate.replica.voting;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
@@ -13,9 +13,14 @@ import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.Rejoining;
 import io.quorate.replica.Settings;
-import io.quorate.replica.state.VotingState.Abstaining;
-import io.quorate.replica.state.VotingState.Supporting;
-import io.quorate.replica.state.VotingState.Voting;
+import io.quorate.replica.state.History;
+import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.PeerReports;
+import io.quorate.replica.state.ReplicaClock;
+import io.quorate.replica.voting.VotingState.Abstaining;
+import io.quorate.replica.voting.VotingState.Supporting;
+import io.quorate.replica.voting.VotingState.Voting;
 import io.quorate.session.LocalSessions;
 import io.quorate.zab.election.Election;
 import io.quorate.zab.quorum.Configurations;
@@ -48,17 +53,24 @@ public final class Standing {
     private PeerReport report = PeerReport.NONE;
     private boolean isUnannounced;
 
-    /// @param context has all parts but this one
-    Standing(ServerContext context, Recovered recovered) {
-        Settings settings = context.settings();
+    public Standing(
+            Settings settings,
+            Recovered recovered,
+            History history,
+            Membership membership,
+            PeerReports reports,
+            LocalSessions localSessions,
+            Election election,
+            ReplicaClock clock,
+            Outbox outbox) {
         self = settings.self();
-        history = context.history();
-        membership = context.membership();
-        reports = context.reports();
-        localSessions = context.localSessions();
-        election = context.election();
-        clock = context.clock();
-        outbox = context.outbox();
+        this.history = history;
+        this.membership = membership;
+        this.reports = reports;
+        this.localSessions = localSessions;
+        this.election = election;
+        this.clock = clock;
+        this.outbox = outbox;
         mayStartEmpty = recovered.mayStartEmpty();
         usesObserverMasters = settings.membership().observers().masters();
         marks = new Marks(self, recovered, history, membership, reports);
@@ -355,7 +367,7 @@ public final class Standing {
     }
 
     /// This server has a leader's history and epoch on disk.
-    void onSynchronized() {
+    public void onSynchronized() {
         if (!(state instanceof Voting)) {
             transitionTo(new Voting(false));
         }
@@ -400,7 +412,7 @@ public final class Standing {
         report = rollbacks.isEnabled()
                 ? current.with(state.reason() == Rejoin.OUTDATED, marks.toReport(), lineage.summary(state))
                 : current;
-        election.setReport(report);
+        election.notifier().setReport(report);
     }
 
     /// Sends a changed report to the other voters. Without an election they would not get it.
@@ -413,12 +425,12 @@ public final class Standing {
         }
         if (isUnannounced) {
             isUnannounced = false;
-            election.announceState();
+            election.notifier().announceState();
         }
     }
 
     /// @param hasLeader whether this server is in the broadcast phase, so that a quorum evidently exists
     public Rejoining rejoining(boolean hasLeader) {
-        return reports.rejoining(state, hasLeader);
+        return reports.rejoining(state.reason(), state instanceof Abstaining, hasLeader);
     }
 }

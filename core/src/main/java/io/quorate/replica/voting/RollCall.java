@@ -1,4 +1,4 @@
-package io.quorate.replica.state;
+package io.quorate.replica.voting;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;

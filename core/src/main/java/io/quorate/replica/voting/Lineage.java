@@ -1,4 +1,4 @@
-package io.quorate.replica.state;
+package io.quorate.replica.voting;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Stat;
@@ -11,6 +11,10 @@ import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
+import io.quorate.replica.state.History;
+import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.PeerReports;
+import io.quorate.replica.state.ReplicaClock;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.quorate.replica.state;
+package io.quorate.replica.voting;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
@@ -7,6 +7,9 @@ import io.quorate.protocol.peer.Progress.EpochStart;
 import io.quorate.protocol.peer.Progress.Mark;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
+import io.quorate.replica.state.History;
+import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.PeerReports;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

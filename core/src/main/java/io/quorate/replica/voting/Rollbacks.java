@@ -1,4 +1,4 @@
-package io.quorate.replica.state;
+package io.quorate.replica.voting;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
@@ -7,6 +7,9 @@ import io.quorate.protocol.peer.Progress;
 import io.quorate.replica.Effect;
 import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.Settings;
+import io.quorate.replica.state.History;
+import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.ReplicaClock;
 import io.quorate.zab.election.Election;
 import io.quorate.zab.timer.Timeout;
 import io.quorate.zab.timer.Timer;
@@ -218,7 +221,7 @@ public final class Rollbacks {
     }
 
     /// An announcement after a longer silence would withdraw this server's suspicion of its leader.
-    void setHeartbeat(FailoverSettings failover) {
+    public void setHeartbeat(FailoverSettings failover) {
         announceNanos =
                 failover.detectsSilence() ? Math.min(ANNOUNCE_NANOS, failover.heartbeatNanos()) : ANNOUNCE_NANOS;
     }

@@ -1,4 +1,4 @@
-package io.quorate.replica.state;
+package io.quorate.replica.context;
 
 import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
@@ -7,6 +7,21 @@ import io.quorate.replica.ObserverSettings;
 import io.quorate.replica.PeerLimits;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Settings;
+import io.quorate.replica.state.DiskWatchdog;
+import io.quorate.replica.state.History;
+import io.quorate.replica.state.LeaderTimeout;
+import io.quorate.replica.state.ListeningTime;
+import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.ObserverMasterChoice;
+import io.quorate.replica.state.Oracle;
+import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.PeerReports;
+import io.quorate.replica.state.PeerSoftware;
+import io.quorate.replica.state.PeerTxnLimits;
+import io.quorate.replica.state.ReplicaClock;
+import io.quorate.replica.state.TreeMemory;
+import io.quorate.replica.voting.Standing;
+import io.quorate.replica.voting.VotingState;
 import io.quorate.session.ExpiryTable;
 import io.quorate.session.LocalSessions;
 import io.quorate.session.SessionIdGenerator;
@@ -31,6 +46,7 @@ public final class ServerContext {
     private final Election election;
     private final Membership membership;
     private final PeerTxnLimits peerTxnLimits;
+    private final PeerSoftware software;
     private final PeerReports reports;
     private final TreeMemory memory;
     private final Standing standing;
@@ -61,6 +77,7 @@ public final class ServerContext {
         history = new History(recovered, recent, settings.service().watchHistoryBytes(), outbox);
 
         peerTxnLimits = new PeerTxnLimits(settings.self(), settings.txns(), recovered.peerTxnLimits());
+        software = new PeerSoftware(peerTxnLimits);
         var backoff = new Election.ResendBackoff(peers.minRepeatMillis(), peers.maxRepeatMillis());
         election = new Election(
                 settings.self(), configurations, backoff, settings.txns().maxReadBytes(), outbox);
@@ -68,7 +85,8 @@ public final class ServerContext {
         reports = new PeerReports(settings, recovered, membership, outbox);
         memory = new TreeMemory(settings, history, membership, reports, clock);
         localSessions = new LocalSessions(settings.tickMillis());
-        standing = new Standing(this, recovered);
+        standing =
+                new Standing(settings, recovered, history, membership, reports, localSessions, election, clock, outbox);
         oracle = new Oracle(settings.self(), membership, clock, outbox);
         disk = new DiskWatchdog(this::settings, history, clock, outbox);
         listening = new ListeningTime(settings.failover(), clock, disk);
@@ -95,7 +113,7 @@ public final class ServerContext {
         if (!settings.guards().equals(before.guards())) {
             memory.reload(settings.guards(), isBroadcasting);
             standing.publish();
-            election.announceStateToObservers();
+            election.notifier().announceStateToObservers();
         }
     }
 
@@ -127,6 +145,10 @@ public final class ServerContext {
 
     public PeerTxnLimits peerTxnLimits() {
         return peerTxnLimits;
+    }
+
+    public PeerSoftware software() {
+        return software;
     }
 
     public TreeMemory memory() {

@@ -1,0 +1,35 @@
+package io.quorate.admin;
+
+import io.quorate.model.SessionId;
+import java.net.InetSocketAddress;
+
+/// What an operator can reset or close on a running server. A server without such a part does nothing.
+public interface AdminOperations {
+
+    AdminOperations NONE = new AdminOperations() {};
+
+    /// Resets the server-wide counters and latencies.
+    default void resetTotals() {}
+
+    /// Resets the counters and latencies of each connection.
+    default void resetConnections() {}
+
+    /// Closes the session of a client that is connected to this server.
+    default void terminateSession(SessionId session) {}
+
+    /// Closes the connection from `remote`. The client can resume its session on another connection.
+    default void terminateConnection(InetSocketAddress remote) {}
+
+    /// Resets the counters and latencies of the connection from `remote`.
+    default void resetConnection(InetSocketAddress remote) {}
+
+    /// Resets the traffic counters of the observers.
+    default void resetObservers() {}
+
+    /// Closes the given percentage of the client connections.
+    ///
+    /// @return the number of closed connections
+    default int shedConnections(int percentage) {
+        return 0;
+    }
+}

@@ -1,0 +1,53 @@
+package io.quorate.runtime.monitoring;
+
+import io.quorate.admin.AdminOperations;
+import io.quorate.model.SessionId;
+import io.quorate.replica.Event;
+import io.quorate.transport.clients.ClientListener;
+import io.quorate.transport.quorum.QuorumPort;
+import java.net.InetSocketAddress;
+
+/// The admin operations of a running server. Any thread may call them.
+record LiveOperations(LiveServerStats stats) implements AdminOperations {
+
+    @Override
+    public void resetTotals() {
+        stats.measurements().reset();
+        stats.learnerTimes().reset();
+        stats.withClients(ClientListener::resetTotals);
+    }
+
+    @Override
+    public void resetConnections() {
+        stats.withClients(ClientListener::resetConnections);
+    }
+
+    @Override
+    public void terminateSession(SessionId session) {
+        stats.post(new Event.SessionTerminated(session));
+    }
+
+    @Override
+    public void terminateConnection(InetSocketAddress remote) {
+        stats.withClients(listener -> listener.disconnect(remote));
+    }
+
+    @Override
+    public void resetConnection(InetSocketAddress remote) {
+        stats.withClients(listener -> listener.resetConnection(remote));
+    }
+
+    @Override
+    public void resetObservers() {
+        QuorumPort port = stats.quorumPort();
+        if (port != null) {
+            stats.status().learners().observing().keySet().forEach(port::resetTraffic);
+        }
+    }
+
+    @Override
+    public int shedConnections(int percentage) {
+        ClientListener listener = stats.clientListener();
+        return listener == null ? 0 : listener.shed(percentage);
+    }
+}

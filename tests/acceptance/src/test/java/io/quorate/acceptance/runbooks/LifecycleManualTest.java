@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Http;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
@@ -27,7 +28,7 @@ final class LifecycleManualTest extends OnTestbed {
 
     /// @param listed how many of the servers are in each `zoo.cfg`
     private void install(int servers, int listed) throws IOException {
-        ensemble = testbed.ensemble(servers, Flavor.QUORATE, Map.of("preAllocSize", "64"));
+        ensemble = testbed.ensemble(servers, Flavor.QUORATE, Map.of("preAllocSize", "64", "admin.enableServer", "true"));
         machines = testbed.closing(new Machines(ensemble));
         first = ensemble.member(1);
         for (Member member : ensemble.members()) {
@@ -199,6 +200,8 @@ final class LifecycleManualTest extends OnTestbed {
                 "it says why it waits",
                 () -> assertThat(first.ask("cond"))
                         .contains("No voter has a history", "stop server 1,", "--allow-empty"));
+        first.awaitAdminServer();
+        assertThat(Http.get(first.adminPort(), "/health").body()).contains("stop server 1,", "--allow-empty");
         Runbook waiting = section("The ensemble waits");
         waiting.skip();
         waiting.replace("--keep-members", "--keep-members --allow-empty");

@@ -1,10 +1,12 @@
 /*
  * The roll call, for three voters of which any number may be emptied or set back to an older copy.
+ * With LOSSES=1, an operator may also recover from any server, once.
  * An election and its synchronization are one step: zab.pml has their parts.
  */
 #include "common.pml"
 
-#define LAST_EPOCH 3
+#define RECOVERS   (LOSSES == 1)
+#define LAST_EPOCH (3 + RECOVERS)
 
 hidden byte bestKept = true;  /* a leader begins with each committed txn that has always been on some disk */
 
@@ -14,7 +16,11 @@ mtype = {
   SUPPORT_ANY,     /* bestKept: a supporter votes for any history */
   ALL_VOTE_AGAIN,  /* bestKept: after a roll call, each server votes with its own history */
   SUPPORTED,       /* goal: a supporter elects an older copy that has a committed txn */
-  ALL_EMPTY        /* goal: the ensemble forms after all disks were emptied */
+  ALL_EMPTY,       /* goal: the ensemble forms after all disks were emptied */
+
+  /* search LOSSES=1 */
+  FORMER_SUPPORTS, /* bestKept: a server that has lost data since the recovery supports the recovered history */
+  RECOVERED        /* goal: the survivor leads with a supporter that knows of no other voter */
 }
 
 #define VOTING     0
@@ -36,6 +42,8 @@ byte best[3];      /* the best of these histories */
 byte epoch;
 byte losses;
 byte committed;
+byte recovered;    /* the epoch of the recovery */
+bool isFormer[3];  /* it has had a leader's history since the recovery */
 
 #define accepts(voter) (state[voter] == VOTING && history[me] >= history[voter] || \
     state[voter] == SUPPORTING && (history[me] >= best[voter] || planted(SUPPORT_ANY)))
@@ -60,6 +68,9 @@ inline lead(voter) {
   require(bestKept, (txnsOf(me) & committed) == committed);
   reach(SUPPORTED, state[voter] == SUPPORTING && wasSetBack[me] && committed != 0);
   reach(ALL_EMPTY, epoch > 0 && history[0] + history[1] + history[2] == 0);
+  reach(RECOVERED, recovered > 0 && state[voter] == SUPPORTING && answered[voter] == 1 << voter);
+  isFormer[me] = recovered > 0;
+  isFormer[voter] = recovered > 0;
   epoch++;
   history[me] = epoch * EPOCH + txnsOf(me);
   history[voter] = history[me];
@@ -73,6 +84,20 @@ inline commit(voter) {
   history[me] = history[me] | 1 << epoch;
   history[voter] = history[me];
   committed = committed | txnsOf(me)
+}
+
+/* The operator accepts the loss of what the survivor lacks. The others learn of it before they vote again. */
+inline recover() {
+  epoch++;
+  recovered = epoch;
+  history[me] = epoch * EPOCH + txnsOf(me);
+  committed = committed & txnsOf(me);
+  eachVoter {
+    state[v] = (v == me -> VOTING : ABSTAINING);
+    hasLeader[v] = false;
+    answered[v] = 1 << v;
+    best[v] = history[v]
+  }
 }
 
 #define mayLeadWith(voter) (epoch < LAST_EPOCH && state[me] == VOTING && accepts(voter))
@@ -89,6 +114,12 @@ active [3] proctype server() {
        state[me] == ABSTAINING && (answered[me] == 7 || planted(SKIP_ABSENT) && answered[me] != 1 << me) ->
        state[me] = (history[me] == best[me] || planted(ALL_VOTE_AGAIN) -> VOTING : SUPPORTING);
        answered[me] = 0
+     }
+  :: d_step { RECOVERS && recovered == 0 && epoch < LAST_EPOCH -> recover(); skip }
+  :: d_step {
+       state[me] == ABSTAINING && recovered > 0 && (!isFormer[me] || planted(FORMER_SUPPORTS)) ->
+       state[me] = SUPPORTING;
+       best[me] = recovered * EPOCH
      }
   :: d_step { mayLeadWith(next) -> lead(next); skip }
   :: d_step { mayLeadWith(previous) -> lead(previous); skip }

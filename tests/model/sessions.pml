@@ -26,6 +26,8 @@ mtype = {
   NO_MARGIN,            /* oneOwner: the server leaves no margin for the way to the client */
   CONFIRM_RECEIPT,      /* oneOwner: RENEWED confirms the time of its own arrival */
   LATE_RENEWED,         /* oneOwner: the server accepts RENEWED after the confirmed time has run out */
+  GRANT_UNCONFIRMED,    /* oneOwner: the reply that gives a client its lock is sent as if it still owned nothing */
+  EXPIRY_UNAPPLIED,     /* oneOwner: a late RENEWED counts although it has overtaken the txn of the expiry */
   RENEW_ALONE,          /* oneOwner: the leader sends RENEWED without a quorum */
   RENEW_UNSHARED,       /* oneOwner: the leader sends no EXPIRIES before its ping */
   ADMIT_UNCONFIRMED,    /* oneOwner: a session resumes before its txn is committed */
@@ -34,6 +36,7 @@ mtype = {
   OLDEST_TABLE,         /* oneOwner: a new leader continues the oldest table */
   KEEP_TABLE,           /* oneOwner: a voter keeps its table when it acknowledges NEWLEADER */
   RENEWED,              /* goal: RENEWED lets the server send again */
+  REVIVED,              /* goal: a late RENEWED confirms a client that owns nothing */
   EXPIRED_WHILE_OPEN,   /* goal: the expiry takes effect while the connection is open */
   TWO_LEADERS,          /* goal: a deposed leader expires the session while the client rightly believes */
   EXPIRED_BY_SUCCESSOR, /* goal: an expiry takes effect only under a later leader */
@@ -73,9 +76,12 @@ mtype:state = { CLOSED, CONNECTING, PROPOSED, OPEN }
 mtype:state connection = CLOSED;
 byte belief;              /* for how long the client may still believe in its lock */
 
+bool owns;                /* its server has applied the txn of its lock. Until then, messages cause no belief */
+
 /* A past time is kept as what remains of T + G after it. */
 byte confirmed;
 byte renewed[2];          /* for each RENEWED in flight, the arrival of the reported request; 0 if there is none */
+bool afterExpiry[2];      /* that RENEWED names a txn that ends this session */
 
 /* ---- tables ---- */
 
@@ -227,6 +233,7 @@ active [3] proctype Voter() {
   :: d_step { leads -> touch(true) }
   :: d_step { leads && connection == OPEN && renewed[1] == 0 && (answersPing(me) || planted(RENEW_ALONE)) ->
        touch(!planted(RENEW_UNSHARED));
+       afterExpiry[renewed[0] > 0] = hasExpiry[me] && !owns;
        renewed[renewed[0] > 0] = FULL
      }
 
@@ -244,6 +251,8 @@ active [3] proctype Voter() {
 }
 
 inline removeRenewed() {
+  afterExpiry[0] = afterExpiry[1];
+  afterExpiry[1] = false;
   renewed[0] = renewed[1];
   renewed[1] = 0
 }
@@ -251,6 +260,8 @@ inline removeRenewed() {
 inline close(state) {
   connection = state;
   confirmed = 0;
+  afterExpiry[0] = false;
+  afterExpiry[1] = false;
   renewed[0] = 0;
   renewed[1] = 0
 }
@@ -265,15 +276,18 @@ active [CLIENTS] proctype Server() {
   :: d_step { renewed[0] > 0 -> removeRenewed() }
   :: d_step { renewed[0] > 0 ->
        if
-       :: confirmed > M || planted(LATE_RENEWED) ->
+       :: confirmed > M || planted(LATE_RENEWED) || !owns && (!afterExpiry[0] || planted(EXPIRY_UNAPPLIED)) ->
+          reach(REVIVED, confirmed <= M);
           reach(RENEWED, BELIEF > confirmed - M && BELIEF <= renewed[0] - M);
           confirmed = (planted(CONFIRM_RECEIPT) -> FULL : renewed[0]);
           removeRenewed()
-       :: else -> close(CLOSED)
+       :: else -> if :: owns -> close(CLOSED) :: else -> removeRenewed() fi
        fi
      }
+  /* The server may be behind by any time, so it may apply this txn even after the expiry. */
+  :: d_step { !owns -> owns = true; belief = (planted(GRANT_UNCONFIRMED) -> M + BELIEF : 0); commit() }
   /* Anything for the client: the connect response, a reply, a watch event. */
-  :: d_step { connection == OPEN && maySend -> belief = M + BELIEF; commit() }
+  :: d_step { connection == OPEN && owns && maySend -> belief = M + BELIEF; commit() }
   od
 }
 

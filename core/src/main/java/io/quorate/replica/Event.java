@@ -57,7 +57,13 @@ public sealed interface Event {
         }
     }
 
-    record ClientRequest(ConnectionId connection, int xid, Request request) implements FromClient {}
+    /// @param isBacklog whether it has waited for a limit while nothing new arrived, so that it renews no session
+    record ClientRequest(ConnectionId connection, int xid, Request request, boolean isBacklog) implements FromClient {
+
+        public ClientRequest(ConnectionId connection, int xid, Request request) {
+            this(connection, xid, request, false);
+        }
+    }
 
     /// The result of {@link Effect.EvaluateSaslToken}, with the same xid.
     record SaslEvaluated(ConnectionId connection, int xid, SaslOutcome outcome) implements ForEveryRole {}

@@ -7,7 +7,9 @@ import io.quorate.auth.AuthSettings;
 import io.quorate.auth.DigestScheme;
 import io.quorate.auth.IpScheme;
 import io.quorate.auth.Schemes;
+import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
+import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Request;
@@ -37,12 +39,16 @@ final class ClientRulesTest {
                 .isEqualTo(ErrorCode.NO_AUTH);
         logIn(operator, "super");
         ensemble.create(operator, ZnodePath.CLIENT_RULES, 0);
-        ensemble.create(operator, ClientRule.PATH, 0);
+        createRules(Acl.READ_ONLY, new byte[0]);
         ensemble.onEffect = (_, effect) -> {
             if (effect instanceof Effect.PauseReading pause) {
                 pausesMillis.add((pause.untilNanos() - ensemble.nowNanos()) / 1_000_000);
             }
         };
+    }
+
+    private void createRules(List<Acl> acl, byte[] data) {
+        ensemble.call(operator, new Request.Create(OpCode.CREATE, ClientRule.PATH, data, List.copyOf(acl), 0, 0));
     }
 
     private static void logIn(TestClient client, String user) {
@@ -101,5 +107,24 @@ final class ClientRulesTest {
         TestClient later = ensemble.connectedClient("b", 2);
         logIn(later, "app");
         assertThat(later.isConnected()).isTrue();
+    }
+
+    /// Under a ZooKeeper leader, none of these writes needs the super user.
+    @Test
+    void rulesThatAnyClientCanHaveWrittenAreIgnored() {
+        TestClient client = ensemble.connectedClient("a", 2);
+        ClientRule refusal = new ClientRule(Action.REFUSE, ADDRESS, 0, 1, 0);
+
+        ensemble.call(operator, new Request.Delete(ClientRule.PATH, -1));
+        createRules(Acl.READ_ONLY, ClientRule.encode(List.of(refusal)));
+        ensemble.run(150);
+        ensemble.call(operator, new Request.Delete(ClientRule.PATH, -1));
+        createRules(Acl.OPEN, new byte[0]);
+        store(refusal);
+        ensemble.call(operator, new Request.SetAcl(ClientRule.PATH, List.copyOf(Acl.READ_ONLY), -1));
+        ensemble.run(150);
+
+        assertThat(client.isConnected()).isTrue();
+        assertThat(ClientRule.in(ensemble.tree(2))).isEmpty();
     }
 }

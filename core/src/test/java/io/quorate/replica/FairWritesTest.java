@@ -3,6 +3,7 @@ package io.quorate.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.SessionId;
+import io.quorate.protocol.client.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -63,22 +64,35 @@ final class FairWritesTest {
 
     @Test
     void theOnlyWriterDoesNotWait() {
-        client("10.0.0.1", leader).createMany(50);
+        client("10.0.0.1", leader).createMany(20);
 
-        assertThat(proposed).hasSize(50);
+        assertThat(proposed).hasSize(20);
     }
 
     @Test
-    void aWriteWaitsAtMostASixthOfItsSessionTimeout() {
+    void theBacklogOfTheOnlyWriterStaysWithItsSession() {
+        TestClient importer = client("10.0.0.1", leader);
+        TestClient other = client("10.0.0.1", leader);
+        for (int i = 0; i < 60; i++) {
+            importer.send(new Request.SetData("/", new byte[20_000], -1));
+        }
+        other.create();
+        ensemble.await(() -> proposed.size() == 61, 10);
+
+        assertThat(proposed.indexOf(other.session)).isLessThan(5);
+    }
+
+    @Test
+    void aSessionGetsATurnAfterASixthOfItsTimeout() {
         client("10.0.0.2", leader);
         TestClient noisy = client("10.0.0.1", leader);
         ensemble.stuckDisks.addAll(List.of(1L, 2L, 3L));
 
         noisy.createMany(10);
         ensemble.run(1900);
-        assertThat(proposed).hasSizeLessThan(10);
+        int before = proposed.size();
         ensemble.run(100);
-        assertThat(proposed).hasSize(10);
+        assertThat(proposed).hasSize(before + 1);
     }
 
     @Test

@@ -90,7 +90,7 @@ final class ScenarioTranscript {
             case Event.FromLearner(LinkId link, PeerMessage.LearnerInfo info) ->
                 peers.put(new LinkEnd(server.id, link), info.server());
             case Event.ClientHandshake handshake -> clients.put(handshake.connection(), connectingClient);
-            case Event.ClientRequest(ConnectionId connection, int xid, Request request) ->
+            case Event.ClientRequest(ConnectionId connection, int xid, Request request, boolean _) ->
                 requests.put(new RequestId(connection, xid), request);
             case Event.LinkLost(LinkId link) -> printLinkEnd(server, link, "loses its link to ");
             case Event.LogFlushed(Zxid zxid) -> print(Kind.DISKS, server, "disk: flushed " + zxid);

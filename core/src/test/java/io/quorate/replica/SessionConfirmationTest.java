@@ -2,9 +2,14 @@ package io.quorate.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.model.OpCode;
+import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,6 +77,57 @@ class SessionConfirmationTest {
         ensemble.pass(100);
 
         assertThat(client.read()).containsExactly("CREATE /before: OK", "EXISTS /before: OK", "CREATE /after: OK");
+    }
+
+    @Test
+    void aClientThatOwnsNothingReadsWithoutConfirmations() {
+        TestClient reader = ensemble.open(1, 4000);
+        ensemble.network.block(3, 1);
+        for (int i = 0; i < 8; i++) {
+            ensemble.pass(1000);
+            assertThat(reader.replyTo(reader.exists("/"))).isPresent();
+        }
+
+        ensemble.heal();
+        ensemble.pass(100);
+        reader.read();
+        reader.create("/lock", EPHEMERAL);
+        ensemble.pass(100);
+
+        assertThat(reader.read()).containsExactly("CREATE /lock: OK");
+        assertThat(reader.isConnected()).isTrue();
+    }
+
+    @Test
+    void anUnconfirmedClientIsNotToldOfALockThatItHasLost() {
+        TestClient client = ensemble.open(1, 4000);
+        ensemble.network.block(3, 1);
+        client.read();
+        client.create("/lock", EPHEMERAL);
+        ensemble.pass(100);
+        ensemble.network.block(1, 3);
+        ensemble.passUntil(() -> !isLockedAt(2));
+
+        ensemble.heal();
+        ensemble.pass(100);
+
+        assertThat(client.read()).doesNotContain("CREATE /lock: OK");
+        assertThat(client.isConnected()).isFalse();
+    }
+
+    /// The C client sends no ping while it waits for a reply.
+    @Test
+    void aSilentHolderGetsTheReplyToASlowWrite() {
+        TestClient holder = holder(1, 6000);
+        ensemble.silent.add(holder);
+        ensemble.network.block(3, 1);
+        holder.create("/slow");
+        ensemble.pass(3500);
+
+        ensemble.heal();
+        ensemble.pass(100);
+
+        assertThat(holder.read()).containsExactly("CREATE /slow: OK");
     }
 
     @Test
@@ -190,6 +246,21 @@ class SessionConfirmationTest {
         assertThat(isLockedAt(1)).isFalse();
         assertThat(ensemble.status(1).epoch()).isEqualTo(2);
         assertThat(clients).allMatch(TestClient::isConnected);
+    }
+
+    @Test
+    void aLeaderHasTimeToEndASessionWithManyEphemeralZnodes() {
+        TestClient owner = ensemble.open(1, 30_000);
+        List<Request> creates = IntStream.range(0, 15_000)
+                .<Request>mapToObj(i -> Requests.create("/" + i, new byte[0], EPHEMERAL))
+                .toList();
+        owner.send(new Request.Multi(OpCode.MULTI, creates));
+        ensemble.pass(1000);
+
+        pause(3, 900);
+        ensemble.settle();
+
+        assertThat(ensemble.status(3).state()).isEqualTo(ServerState.LEADING);
     }
 
     @Test

@@ -3,7 +3,9 @@ package io.quorate.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ServerId;
+import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
@@ -181,5 +183,22 @@ final class SlowTransfersTest {
 
         server.step(pingReply(FIRST));
         assertThat(server.status().serving()).isTrue();
+    }
+
+    @Test
+    void aFollowerThatAnswersPingsButFallsFarBehindIsDropped() {
+        lead();
+        synchronize(SECOND, 2);
+        server.step(new Event.FromLearner(SECOND, new PeerMessage.Ack(START)));
+        server.step(new Event.FromLearner(
+                FIRST, new PeerMessage.Forward(new SessionId(1), 0, new Request.CreateSession(60_000), List.of())));
+        server.step(new Event.FromLearner(FIRST, new PeerMessage.Ack(START.next())));
+        server.step(new Event.LogFlushed(START.next()));
+
+        pass(14, pingReply(FIRST), pingReply(SECOND), new Event.TransferProgress(SECOND));
+        assertThat(server.effects).doesNotContain(new Effect.CloseLink(SECOND));
+        pass(2, pingReply(FIRST), pingReply(SECOND), new Event.TransferProgress(SECOND));
+
+        assertThat(server.effects).contains(new Effect.CloseLink(SECOND));
     }
 }

@@ -35,7 +35,7 @@ public final class ReplicaSettings {
                 config.storage().snapshotLimits(),
                 config.storage().recentTxns(),
                 txnCacheBytes(Runtime.getRuntime().maxMemory()),
-                // A leader must hand over before it stops taking requests, and with them pings.
+                // A leader must hand over before it stops taking writes.
                 StorageThread.LIMIT_BYTES / 2,
                 TxnSizeLimits.of(config, System.getProperties()),
                 membership.service(),

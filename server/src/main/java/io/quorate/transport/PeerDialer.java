@@ -95,7 +95,8 @@ public final class PeerDialer {
         if (done) {
             return;
         }
-        Thread.ofVirtual().name("resolve " + address.getHostString()).start(() -> {
+        // A virtual thread would wait behind the TLS handshakes of all clients that reconnect after a failover.
+        Thread.ofPlatform().daemon().name("resolve " + address.getHostString()).start(() -> {
             InetSocketAddress resolved = new InetSocketAddress(address.getHostString(), address.getPort());
             EventLoops.execute(loop, () -> connect(address, resolved, attempt));
         });

@@ -11,6 +11,7 @@ import io.quorate.replica.LinkId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /// The events that the replica gets while a peer is slow to transfer a message. A test socket plays the peer.
@@ -63,6 +64,25 @@ final class SlowLinkTest extends QuorumPortFixture {
                 next = leaders.nextIfAny();
             }
             assertThat(next).isEqualTo(new Event.TransferProgress(link));
+        }
+    }
+
+    /// The TLS handshakes of reconnecting clients occupy the virtual threads in this way.
+    @Test
+    void aDialDoesNotWaitForVirtualThreads() throws Exception {
+        var address = leadersAddress();
+        var isDone = new AtomicBoolean();
+        try {
+            for (int i = 0; i < 4 * Runtime.getRuntime().availableProcessors(); i++) {
+                Thread.startVirtualThread(() -> {
+                    while (!isDone.get()) {
+                        Thread.onSpinWait();
+                    }
+                });
+            }
+            assertThat(connect(DIALED, address).value()).isPositive();
+        } finally {
+            isDone.set(true);
         }
     }
 

@@ -35,7 +35,7 @@ import java.util.List;
 /// INSYNC              -1                      { long server }...
 /// LASTMOVE            of the last move        -
 /// FLUSHED             of the last flushed txn -
-/// RENEWED             -1                      -
+/// RENEWED             of the last expiry      -
 /// EXPIRIES            see ExpiriesCodec
 /// ```
 final class LeaderPacketCodec {
@@ -68,7 +68,7 @@ final class LeaderPacketCodec {
             case Packet.LASTMOVE -> new PeerMessage.LastMove(zxid);
             case Packet.INSYNC -> readInSync(packet.requireData());
             case Packet.FLUSHED -> new PeerMessage.Flushed(zxid);
-            case Packet.RENEWED -> new PeerMessage.Renewed();
+            case Packet.RENEWED -> new PeerMessage.Renewed(zxid);
             case Packet.EXPIRIES -> ExpiriesCodec.read(packet);
             default -> new PeerMessage.Unrecognized(packet.type());
         };
@@ -111,7 +111,7 @@ final class LeaderPacketCodec {
             case PeerMessage.Flushed(Zxid zxid) -> Packet.write(Packet.FLUSHED, zxid, out);
             case PeerMessage.InSync(List<ServerId> voters) ->
                 Packet.writeServers(Packet.INSYNC, Packet.NO_ZXID, voters, out);
-            case PeerMessage.Renewed ignored -> Packet.write(Packet.RENEWED, Packet.NO_ZXID, out);
+            case PeerMessage.Renewed(Zxid lastExpiry) -> Packet.write(Packet.RENEWED, lastExpiry, out);
             case PeerMessage.Expiries expiries -> ExpiriesCodec.write(expiries, out);
             case PeerMessage.Unrecognized(int type) -> Packet.write(type, Packet.NO_ZXID, out);
         }

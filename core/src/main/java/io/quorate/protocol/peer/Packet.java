@@ -42,6 +42,7 @@ record Packet(int type, Zxid zxid, @Nullable JuteReader data, List<Identity> ide
     static final int RENEWED = 1007;
     static final int EXPIRIES = 1008;
     static final int FLUSHED = 1009;
+    static final int CONTROL = 1010;
 
     static final int TYPE_AND_ZXID_BYTES = 12;
 

@@ -20,7 +20,9 @@ public record PeerCapabilities(Set<Feature> features, int maxTxnBytes, int leade
         /// The leader commits a txn before a session may resume on another connection.
         LOGGED_SESSION_MOVES(4),
         /// The follower reads FLUSHED.
-        EARLY_COMMITS(8);
+        EARLY_COMMITS(8),
+        /// The learner reads CONTROL, and may open a control connection.
+        CONTROL_CONNECTION(16);
 
         /// On the wire. A bit is never used for another feature.
         final long bit;

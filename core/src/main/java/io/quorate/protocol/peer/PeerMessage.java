@@ -140,7 +140,9 @@ public sealed interface PeerMessage {
     record Renew(Map<SessionId, Integer> touched) implements SessionMessage {}
 
     /// RENEWED: a quorum knows of all touches up to the oldest unanswered RENEW.
-    record Renewed() implements FromLeader {}
+    ///
+    /// @param lastExpiry no later txn has expired a session so far; {@link Zxid#UNKNOWN} from release 0.4.0
+    record Renewed(Zxid lastExpiry) implements FromLeader {}
 
     /// FLUSHED: the txns up to `zxid` are committed as soon as this follower has flushed them. COMMIT still follows.
     record Flushed(Zxid zxid) implements FromLeader {}

@@ -229,6 +229,10 @@ final class Client {
         return confirmedNanos >= lastRequestNanos;
     }
 
+    boolean isLastTouchConfirmed() {
+        return isConfirmed() && confirmedNanos >= touchedNanos;
+    }
+
     Ownership ownership() {
         return ownership;
     }

@@ -1,5 +1,6 @@
 package io.quorate.replica.clients;
 
+import io.quorate.model.Zxid;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.DisconnectReason;
 import io.quorate.replica.Effect;
@@ -8,6 +9,7 @@ import io.quorate.replica.context.ServerContext;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.ReplicaClock;
+import io.quorate.tree.Tree;
 import io.quorate.zab.timer.Timeout;
 import io.quorate.zab.timer.Timer;
 import java.util.ArrayDeque;
@@ -20,7 +22,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The rule for confirming sessions, in every role. A client trusts its session for two thirds of the timeout after
-/// each message. So it gets a message only if no leader can expire the session within that time.
+/// each message. So if it has ephemeral znodes, it gets a message only if no leader can expire the session within that
+/// time.
 ///
 /// No leader does so within the timeout and the leader's grace after a request that a quorum knows of. The server
 /// reports requests to the leader, which confirms that. If the confirmations are late, messages and requests wait,
@@ -79,36 +82,51 @@ final class Confirmations {
         return client.sendUntilNanos() + client.timeoutNanos() * 2 / 3;
     }
 
-    /// Whether the client is late and not this server, and must still get its watch events: it has no ephemeral znodes,
-    /// or its library pings rarely. Only closing the connection in time protects such a client.
+    /// Such a client has no lock to trust in. It gets one only with a txn, whose reply the rule then applies to.
+    private boolean ownsNothing(Client client) {
+        Tree tree = history.tree();
+        return tree.ephemeralsOf(client.session()).isEmpty() && tree.sessions().containsKey(client.session());
+    }
+
+    /// If a library pings rarely, the client is late and not this server, and must still get its watch events. Only
+    /// closing the connection in time protects such a client.
     private boolean isExempt(Client client) {
-        return client.isConfirmed()
-                && (client.pingsRarely()
-                        || history.tree().ephemeralsOf(client.session()).isEmpty());
+        return (client.isConfirmed() && client.pingsRarely()) || ownsNothing(client);
     }
 
     /// Keeps a message for a client that is past its {@link Client#sendUntilNanos}, and returns whether it did.
     boolean withhold(Client client, ServerMessage message) {
+        if (!overdue.containsKey(client) && ownsNothing(client)) {
+            return false;
+        }
         List<ServerMessage> messages = markOverdue(client).messages();
         if (messages.isEmpty() && isExempt(client)) {
             return false;
         }
         if (messages.size() < MAX_WITHHELD) {
             messages.add(message);
+            if (message instanceof ServerMessage.Reply) {
+                renewForReply(client);
+            }
         } else {
             nextClose.start(clock.nowNanos(), 0);
         }
         return true;
     }
 
-    /// Notes a request of a global session, which the leader has been told of. Keeps it if its reply would be withheld,
-    /// and returns whether it did.
+    /// Notes a request of a global session, which the leader has been told of.
+    void onTouched(Client client) {
+        if (leader != null) {
+            addToReport(client);
+        }
+    }
+
+    /// Keeps a request if its reply would be withheld, and returns whether it did.
     boolean defer(Client client, Event.ClientRequest request) {
-        if (leader == null) {
+        if (leader == null || clock.nowNanos() <= client.sendUntilNanos()) {
             return false;
         }
-        addToReport(client);
-        if (clock.nowNanos() <= client.sendUntilNanos()) {
+        if (!overdue.containsKey(client) && ownsNothing(client)) {
             return false;
         }
         List<Event.ClientRequest> requests = markOverdue(client).requests();
@@ -116,6 +134,7 @@ final class Confirmations {
             return false;
         }
         requests.add(request);
+        renewForReply(client);
         return true;
     }
 
@@ -150,6 +169,16 @@ final class Confirmations {
         nextReport.start(clock.nowNanos(), 0);
     }
 
+    /// Some libraries send nothing, not even a ping, while they wait for a reply. ZooKeeper answers them until their
+    /// session expires.
+    private void renewForReply(Client client) {
+        if (leader != null
+                && client.isLastTouchConfirmed()
+                && clock.nowNanos() - client.lastRequestNanos() < client.timeoutNanos()) {
+            renew(client, leader);
+        }
+    }
+
     private void report() {
         if (leader != null && !unreported.isEmpty()) {
             List<Activity> report = new ArrayList<>(unreported.size());
@@ -165,14 +194,17 @@ final class Confirmations {
     }
 
     /// The leader has confirmed the oldest report. It does not say whether a session had expired before, so a
-    /// confirmation counts only while that is impossible.
-    void onRenewed(Consumer<Event.ClientRequest> handler) {
+    /// confirmation counts only while that is impossible, or if this server's tree shows it.
+    void onRenewed(Zxid lastExpiry, Consumer<Event.ClientRequest> handler) {
+        boolean hasAllExpiries = !lastExpiry.equals(Zxid.UNKNOWN)
+                && lastExpiry.isAtMost(history.tree().zxid());
         List<Activity> report = reports.poll();
         for (Activity activity : report == null ? List.<Activity>of() : report) {
             Client client = activity.client();
-            if (client.sendUntilNanos() != Long.MAX_VALUE && clock.nowNanos() >= closeAtNanos(client)) {
+            boolean isLate = client.sendUntilNanos() != Long.MAX_VALUE && clock.nowNanos() >= closeAtNanos(client);
+            if (isLate && !ownsNothing(client)) {
                 close(client);
-            } else {
+            } else if (!isLate || hasAllExpiries) {
                 confirm(client, activity.nanos());
                 release(client, handler);
             }
@@ -189,14 +221,14 @@ final class Confirmations {
             close(client);
         } else if (isInTime || isExempt(client)) {
             overdue.remove(client);
-            if (!isInTime) {
+            if (!isInTime && !ownsNothing(client)) {
                 Overdue unused = markOverdue(client);
             }
             waiting.messages().forEach(message -> clients.send(client, message));
             waiting.requests().forEach(handler);
-        } else if (leader != null && client.isConfirmed() && !waiting.requests().isEmpty()) {
-            // The confirmation was too slow, and the client may send nothing more before it has a reply.
-            renew(client, leader);
+        } else if (!waiting.requests().isEmpty()
+                || waiting.messages().stream().anyMatch(ServerMessage.Reply.class::isInstance)) {
+            renewForReply(client);
         }
     }
 

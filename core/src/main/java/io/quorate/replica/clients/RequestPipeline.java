@@ -279,7 +279,9 @@ public final class RequestPipeline {
         if (client == null || client.isClosing()) {
             return;
         }
-        client.onRequest(clock.nowNanos(), received.xid() == ClientCodec.PING_XID);
+        if (!received.isBacklog()) {
+            client.onRequest(clock.nowNanos(), received.xid() == ClientCodec.PING_XID);
+        }
         if (received.xid() != ClientCodec.PING_XID) {
             rules.count(client);
         }
@@ -299,13 +301,12 @@ public final class RequestPipeline {
     }
 
     private void admit(Client client, Event.ClientRequest received, Upstream leader) {
-        if (!localSessions.touch(client.session(), client.timeoutMillis(), clock.nowMillis())) {
+        if (!received.isBacklog()
+                && !localSessions.touch(client.session(), client.timeoutMillis(), clock.nowMillis())) {
             leader.touch(client.session(), client.timeoutMillis());
-            if (confirmations.defer(client, received)) {
-                return;
-            }
+            confirmations.onTouched(client);
         }
-        if (!throttle.deferIfNeeded(client, received)) {
+        if (!confirmations.defer(client, received) && !throttle.deferIfNeeded(client, received)) {
             process(client, received);
         }
     }
@@ -323,8 +324,8 @@ public final class RequestPipeline {
     // ---- results from the leader
 
     /// The leader has confirmed the oldest {@link Upstream#renew}.
-    public void onRenewed() {
-        confirmations.onRenewed(this::onReleased);
+    public void onRenewed(Zxid lastExpiry) {
+        confirmations.onRenewed(lastExpiry, this::onReleased);
     }
 
     /// Completes the `count` oldest syncs.

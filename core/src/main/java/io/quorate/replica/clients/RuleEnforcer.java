@@ -69,6 +69,11 @@ final class RuleEnforcer {
             return;
         }
         loadedZxid = zxid;
+        if (znode != null && !ClientRule.isFromOperator(znode.acl(), znode.stat())) {
+            context.outbox()
+                    .warn("Ignored %s, which any client may have written. Set rules with quorate clients"
+                            .formatted(ClientRule.PATH));
+        }
         Map<ClientRule, Enforced> former = rules;
         load(former);
         for (Client client : clients.all()) {
@@ -164,8 +169,11 @@ final class RuleEnforcer {
             return;
         }
         limit.count++;
-        if (limit.rule.action() == Action.LIMIT) {
-            long pauseNanos = Math.min(next - now, FairQueue.maxDelayNanos(client.timeoutMillis()));
+        // A silent client may be dead, or may not ping before it has its replies. Either way its backlog must end.
+        long leftNanos = client.timeoutNanos() / 3 - (client.isOpen() ? now - client.lastRequestNanos() : 0);
+        if (limit.rule.action() == Action.LIMIT && leftNanos > 0) {
+            long pauseNanos =
+                    Math.min(Math.min(next - now, leftNanos), FairQueue.maxDelayNanos(client.timeoutMillis()));
             limit.usedUntilNanos = Math.max(limit.usedUntilNanos, now + pauseNanos);
             context.outbox().emit(new Effect.PauseReading(client.connection(), now + pauseNanos));
         }

@@ -2,6 +2,8 @@ package io.quorate.replica.fairness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.model.Acl;
+import io.quorate.model.Stat;
 import io.quorate.model.ZnodePath;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
@@ -47,8 +49,14 @@ public record ClientRule(Action action, String client, int perSecond, long since
     /// The rules in `tree`, including those that have ended.
     public static List<ClientRule> in(Tree tree) {
         Znode znode = tree.find(PATH);
-        byte[] data = znode == null ? null : znode.data();
+        byte[] data = znode == null || !isFromOperator(znode.acl(), znode.stat()) ? null : znode.data();
         return data == null ? List.of() : decode(data);
+    }
+
+    /// A ZooKeeper leader lets any client create the znode, with any data and ACL. But only the super user can have
+    /// changed the data of a znode that has always been read-only.
+    public static boolean isFromOperator(List<Acl> acl, Stat stat) {
+        return acl.equals(Acl.READ_ONLY) && stat.aversion() == 0 && stat.version() != 0;
     }
 
     /// Skips unknown lines, which a later release may have written.

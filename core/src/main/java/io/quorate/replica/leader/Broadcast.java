@@ -182,7 +182,7 @@ public final class Broadcast implements Upstream {
                 pendingSyncs.checkPingReplies(learners);
             }
             // A confirmation releases requests, which may be syncs.
-        } while (renewals.confirmReports());
+        } while (renewals.confirmReports(proposer.lastExpiry()));
         pipeline.onSyncsCompleted(pendingSyncs.completeLocal(history.tree().zxid()));
         sendSyncReplies(pendingSyncs.completeForwarded(proposals.committed()));
         return proposer.failure();
@@ -240,6 +240,7 @@ public final class Broadcast implements Upstream {
     public boolean syncIfBehind(Request read) {
         boolean mayMiss = proposals.early().mayMiss(read);
         if (mayMiss) {
+            proposals.early().onReadDelayed();
             pendingSyncs.addUnconfirmed(proposals.early().highestAllowed());
         }
         return mayMiss;

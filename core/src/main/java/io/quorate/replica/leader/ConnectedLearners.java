@@ -100,11 +100,14 @@ public final class ConnectedLearners {
     }
 
     public Status.Learners count() {
+        // Until its first packet, a connection may be a control connection.
+        int named = 0;
         int followers = 0;
         int nonVoting = 0;
         Map<LinkId, ServerId> observing = new HashMap<>();
         for (Learner learner : all()) {
             ServerId server = learner.server();
+            named += server == null ? 0 : 1;
             if (learner.stage() != Learner.Stage.ACTIVE || server == null) {
                 continue;
             }
@@ -116,7 +119,7 @@ public final class ConnectedLearners {
                 nonVoting++;
             }
         }
-        return new Status.Learners(learners.size(), followers, nonVoting, observing);
+        return new Status.Learners(named, followers, nonVoting, observing);
     }
 
     // ---- pings and timeouts
@@ -156,6 +159,9 @@ public final class ConnectedLearners {
                 drop(learner, noun, "it has sent nothing within the timeout");
             } else if (active && learner.lagsSince(syncLimit)) {
                 drop(learner, noun, "it has not acknowledged a proposal within syncLimit");
+            } else if (learner.isStaleSince(initLimit, history.tree().zxid())) {
+                // Its pings overtake the backlog, so nothing else would move its clients to a current server.
+                drop(learner, noun, "it is behind by more than syncLimit and initLimit together; check its link");
             }
         }
     }

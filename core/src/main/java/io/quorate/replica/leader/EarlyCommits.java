@@ -8,6 +8,9 @@ import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.context.ServerContext;
 import io.quorate.replica.state.History;
 import io.quorate.tree.Znode;
+import io.quorate.zab.quorum.EnsembleConfig;
+import io.quorate.zab.timer.Timeout;
+import io.quorate.zab.timer.Timer;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +25,9 @@ public final class EarlyCommits {
 
     private static final int MAX_ANCESTORS = 8;
 
+    private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    private final Timer pause = new Timer(Timeout.EARLY_COMMIT_PAUSE);
     private final ServerContext context;
     private final History history;
     private final Collection<Learner> learners;
@@ -51,7 +57,7 @@ public final class EarlyCommits {
             return;
         }
         considered = flushed;
-        if (!context.settings().service().earlyCommits() || hasNearFollower() || isMixed()) {
+        if (!context.settings().service().earlyCommits() || hasNearFollower() || harmsReaders()) {
             return;
         }
         for (Learner learner : learners) {
@@ -78,14 +84,25 @@ public final class EarlyCommits {
         return false;
     }
 
-    /// The clients of the other follower would see each write a round trip after its reply.
-    private boolean isMixed() {
+    /// A read at the leader waits, which it never does with ZooKeeper. Its client is likely to read there again.
+    void onReadDelayed() {
+        pause.start(context.clock().nowNanos(), PAUSE_NANOS);
+    }
+
+    /// The clients of an observer, or of a follower without FLUSHED, would see each write a round trip after its reply.
+    private boolean harmsReaders() {
+        if (pause.isRunning(context.clock().nowNanos())) {
+            return true;
+        }
         for (Learner learner : learners) {
-            if (learner.server() != null && !learner.isObserver() && !learner.commitsEarly()) {
+            if (learner.server() != null && !learner.isBackup() && !learner.commitsEarly()) {
                 return true;
             }
         }
-        return context.software().mayBeMixed(context.membership().configurations());
+        EnsembleConfig config = context.membership().config();
+        // An observer may be connected to an observer master.
+        return config.members().size() > config.voters()
+                || context.software().mayBeMixed(context.membership().configurations());
     }
 
     private boolean isQuorumWith(ServerId server) {

@@ -75,6 +75,7 @@ public final class Learner {
     private long pingsSent;
 
     private long pingsAnswered;
+    private long firstPingReplyNanos = Long.MAX_VALUE;
     private long timedPing;
     private long timedPingNanos;
     private long minRoundTripNanos = Long.MAX_VALUE;
@@ -332,6 +333,7 @@ public final class Learner {
     }
 
     void onPingReply() {
+        firstPingReplyNanos = Math.min(firstPingReplyNanos, lastPacketNanos);
         if (++pingsAnswered == timedPing) {
             minRoundTripNanos = Math.min(minRoundTripNanos, lastPacketNanos - timedPingNanos);
         }
@@ -380,5 +382,12 @@ public final class Learner {
     /// Whether a proposal sent before `nanos` is unacknowledged, and no transfer has made progress since then.
     boolean lagsSince(long nanos) {
         return oldestUnacked != null && oldestSentAtNanos < nanos && lastProgressNanos < nanos;
+    }
+
+    /// Whether the learner has served its clients since `nanos` without a proposal that is committed by now.
+    boolean isStaleSince(long nanos, Zxid committed) {
+        return oldestUnacked != null
+                && oldestUnacked.isAtMost(committed)
+                && Math.max(oldestSentAtNanos, firstPingReplyNanos) < nanos;
     }
 }

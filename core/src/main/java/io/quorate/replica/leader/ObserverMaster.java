@@ -221,12 +221,12 @@ public final class ObserverMaster {
     }
 
     /// Routes the leader's confirmation to the local clients or the observer that has reported.
-    public void onRenewed() {
+    public void onRenewed(PeerMessage.Renewed renewed) {
         LinkId origin = leader.onRenewed();
         if (RequestForwarding.LOCAL.equals(origin)) {
-            pipeline.onRenewed();
+            pipeline.onRenewed(renewed.lastExpiry());
         } else if (origin != null) {
-            reply(origin, new PeerMessage.Renewed());
+            reply(origin, renewed);
         }
     }
 

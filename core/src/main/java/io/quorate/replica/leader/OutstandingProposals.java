@@ -110,6 +110,7 @@ public final class OutstandingProposals {
         }
         outstanding.add(txn);
         window.onProposed(ProposalWindow.costOf(txn));
+        window.bytes().onProposed(txn.encoded().length);
         history.append(txn, applied);
         PeerMessage.Proposal proposal = new PeerMessage.Proposal(txn);
         for (Learner learner : learners) {
@@ -170,6 +171,7 @@ public final class OutstandingProposals {
                 && outstanding.getFirst().zxid().isAtMost(committable)) {
             LoggedTxn txn = outstanding.removeFirst();
             window.onCommitted(ProposalWindow.costOf(txn));
+            window.bytes().onCommitted(txn.encoded().length);
             before.accept(txn.zxid());
             if (txn.zxid().equals(reconfigZxid)) {
                 commitReconfig(txn);

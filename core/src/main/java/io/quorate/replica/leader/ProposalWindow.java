@@ -25,6 +25,7 @@ final class ProposalWindow {
     private final long minCost;
 
     private final double maxCost;
+    private final BytesInFlight bytes;
     private double limit;
     private long outstanding;
     private long newestCost;
@@ -44,6 +45,7 @@ final class ProposalWindow {
         minCost = Math.clamp(maxBacklogBytes / 16, 1, MIN_COST);
         maxCost = Math.max(1, 4.0 * maxBacklogBytes);
         limit = maxCost;
+        bytes = new BytesInFlight(maxBacklogBytes);
     }
 
     static long costOf(LoggedTxn txn) {
@@ -51,12 +53,16 @@ final class ProposalWindow {
         return operations * OPERATION_COST + txn.encoded().length;
     }
 
+    BytesInFlight bytes() {
+        return bytes;
+    }
+
     long minCost() {
         return minCost;
     }
 
     boolean hasRoom() {
-        return outstanding < limit;
+        return outstanding < limit && bytes.hasRoom();
     }
 
     boolean isMostlyFree() {
@@ -76,6 +82,7 @@ final class ProposalWindow {
     void startProbe(Zxid newest, long nowNanos) {
         if (probe == null && outstanding > 0) {
             probe = newest;
+            bytes.startProbe();
             probeNanos = nowNanos;
             probeCost = outstanding;
             isProbeLight = outstanding - newestCost < minCost * 3 / 2;
@@ -89,6 +96,7 @@ final class ProposalWindow {
         }
         probe = null;
         double nanos = (double) Math.max(1, nowNanos - probeNanos);
+        bytes.onProbeCommitted((long) nanos);
         if (lightNanos == 0) {
             lightNanos = nanos;
         } else if (isProbeLight || nanos < lightNanos) {

@@ -53,6 +53,7 @@ final class Proposer {
     private final WriteWarnings warnings;
 
     private Zxid nextZxid = Zxid.ZERO;
+    private Zxid lastExpiry = Zxid.ZERO;
     private boolean learnersChanged = true;
     private @Nullable Sentence failure;
 
@@ -228,6 +229,12 @@ final class Proposer {
         sessions.setClosing(session);
         Request close = new Request.Bare(OpCode.CLOSE_SESSION);
         append(session, 0, prepare(new PeerMessage.Forward(session, 0, close, List.of())));
+        lastExpiry = isProposing() ? history.lastLogged() : Zxid.UNKNOWN;
+    }
+
+    /// See {@link PeerMessage.Renewed}.
+    Zxid lastExpiry() {
+        return lastExpiry;
     }
 
     void deleteContainer(String path) {

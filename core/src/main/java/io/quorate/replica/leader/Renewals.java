@@ -1,6 +1,7 @@
 package io.quorate.replica.leader;
 
 import io.quorate.model.SessionId;
+import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.PeerMessage.Expiry;
 import io.quorate.replica.Settings;
@@ -162,14 +163,14 @@ public final class Renewals {
     }
 
     /// Confirms the reports after which a quorum has answered a ping, and returns whether there were any.
-    boolean confirmReports() {
+    boolean confirmReports(Zxid lastExpiry) {
         boolean hasConfirmed = false;
         while (!reports.isEmpty() && rounds.isConfirmed(reports.getFirst().round())) {
             Learner from = reports.removeFirst().from();
             if (from == null) {
-                pipeline.onRenewed();
+                pipeline.onRenewed(lastExpiry);
             } else if (learners.contains(from)) {
-                from.send(new PeerMessage.Renewed());
+                from.send(new PeerMessage.Renewed(lastExpiry));
             }
             hasConfirmed = true;
         }

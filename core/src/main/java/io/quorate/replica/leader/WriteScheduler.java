@@ -35,7 +35,7 @@ final class WriteScheduler {
     /// The size of a turn, whose replies are sent together.
     private static final long TURN_COST = 16L * ProposalWindow.OPERATION_COST;
 
-    /// A client that has been the only writer for this long never waits.
+    /// A client that has been the only writer for this long waits only for the {@link BytesInFlight}.
     private static final long SHARED_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -44,10 +44,15 @@ final class WriteScheduler {
     private static final int MAX_IDLE_SHARES = 1024;
 
     /// @param wasLocal whether it came from a local session of this server, which may be upgraded meanwhile
-    record Write(PeerMessage.Forward forward, ServerId from, boolean wasLocal, long cost, long bytes, long dueNanos) {}
+    record Write(PeerMessage.Forward forward, ServerId from, boolean wasLocal, long cost, long bytes) {}
 
+    /// @param nextTurn its client needs a reply in time, but not all replies
     private record Session(
-            SessionId id, FairQueue.Share<Session> share, long maxDelayNanos, ArrayDeque<Write> writes) {}
+            SessionId id,
+            FairQueue.Share<Session> share,
+            long maxDelayNanos,
+            Timer nextTurn,
+            ArrayDeque<Write> writes) {}
 
     private final ServerContext context;
     private final ReplicaClock clock;
@@ -85,7 +90,7 @@ final class WriteScheduler {
             lastClient = client;
             lastShare = null;
         }
-        if (sessions.isEmpty() && (window.hasRoom() || !shared.isRunning(clock.nowNanos()))) {
+        if (sessions.isEmpty() && hasRoom()) {
             return false;
         }
         Request request = forward.request();
@@ -96,7 +101,9 @@ final class WriteScheduler {
         Session session = sessions.isEmpty() ? null : sessions.get(forward.session());
         if (session == null) {
             FairQueue.Share<Session> share = lastShare != null ? lastShare : shareOf(client);
-            if (!share.isWaiting() && turns.lead(share) + cost <= window.minCost()) {
+            if (!share.isWaiting()
+                    && turns.lead(share) + cost <= window.minCost()
+                    && window.bytes().hasRoom()) {
                 turns.charge(share, cost);
                 return false;
             }
@@ -108,14 +115,18 @@ final class WriteScheduler {
         }
         boolean isLocal = from.equals(context.settings().self())
                 && context.localSessions().contains(session.id);
-        long dueNanos = clock.nowNanos() + session.maxDelayNanos;
-        session.writes.add(new Write(forward, from, isLocal, cost, size, dueNanos));
-        overdue.dueBy(dueNanos);
+        session.writes.add(new Write(forward, from, isLocal, cost, size));
         bytes += size;
         while (bytes > maxBytes) {
             proposeTurn();
         }
         return true;
+    }
+
+    private boolean hasRoom() {
+        return shared.isRunning(clock.nowNanos())
+                ? window.hasRoom()
+                : window.bytes().hasRoom();
     }
 
     private FairQueue.Share<Session> shareOf(Identity client) {
@@ -129,33 +140,47 @@ final class WriteScheduler {
     private Session open(SessionId id, FairQueue.Share<Session> share) {
         Integer known = context.history().preparedTree().sessions().get(id);
         int timeoutMillis = known == null ? context.settings().minSessionTimeoutMillis() : known;
-        Session session = new Session(id, share, FairQueue.maxDelayNanos(timeoutMillis), new ArrayDeque<>(1));
+        Session session = new Session(
+                id,
+                share,
+                FairQueue.maxDelayNanos(timeoutMillis),
+                new Timer(Timeout.WAITING_WRITE),
+                new ArrayDeque<>(1));
         sessions.put(id, session);
-        turns.add(share, session);
+        awaitTurn(session);
         return session;
+    }
+
+    private void awaitTurn(Session session) {
+        session.nextTurn.start(clock.nowNanos(), Math.max(session.maxDelayNanos, 2 * CHECK_NANOS));
+        overdue.dueBy(session.nextTurn.atNanos());
+        turns.add(session.share, session);
     }
 
     /// Proposes the writes for which there is room, and those that have waited too long.
     void release(Zxid committed) {
         if (window.adapt(committed, clock.nowNanos())) {
             long roundEnd = roundStart + window.minCost();
-            while (!sessions.isEmpty() && turns.isNextBefore(roundEnd)) {
+            while (!sessions.isEmpty()
+                    && turns.isNextBefore(roundEnd)
+                    && window.bytes().hasRoom()) {
                 proposeTurn();
             }
-            roundStart = turns.advanceTo(roundEnd);
+            // A round that is cut short forgives nothing, or the order of the turns would be lost.
+            roundStart = turns.advanceTo(window.bytes().hasRoom() ? roundEnd : roundStart);
         }
-        while (!sessions.isEmpty() && window.hasRoom()) {
+        while (!sessions.isEmpty() && hasRoom()) {
             proposeTurn();
         }
         long now = clock.nowNanos();
         if (overdue.isDue(now)) {
             overdue.stop();
             for (Session session : List.copyOf(sessions.values())) {
-                while (!session.writes.isEmpty() && session.writes.element().dueNanos <= now + CHECK_NANOS) {
+                while (!session.writes.isEmpty() && session.nextTurn.isDue(now + CHECK_NANOS)) {
                     proposeTurn();
                 }
                 if (!session.writes.isEmpty()) {
-                    overdue.dueBy(session.writes.element().dueNanos);
+                    overdue.dueBy(session.nextTurn.atNanos());
                 }
             }
         }
@@ -187,12 +212,12 @@ final class WriteScheduler {
             cost += write.cost;
             bytes -= write.bytes;
             proposer.accept(write);
-        } while (cost < turnCost && !session.writes.isEmpty());
+        } while (cost < turnCost && !session.writes.isEmpty() && window.bytes().hasRoom());
         turns.charge(session.share, cost);
         if (session.writes.isEmpty()) {
             sessions.remove(session.id);
         } else {
-            turns.add(session.share, session);
+            awaitTurn(session);
         }
     }
 

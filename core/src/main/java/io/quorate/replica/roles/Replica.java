@@ -172,6 +172,7 @@ public final class Replica {
                 clock.set(nowNanos, wallMillis);
                 history.keepNewestState();
                 context.listening().advance();
+                context.leaderTimeout().longSteps().onTick();
                 context.memory().onTick();
                 pipeline.onTick();
             }

@@ -23,6 +23,7 @@ public final class LeaderTimeout {
     private final Supplier<Settings> settings;
     private final History history;
     private final ReplicaClock clock;
+    private final LongSteps longSteps;
 
     /// The silence that has ended the last epoch here: since when, and of which leader, if not of a quorum.
     private long silentSinceNanos = Long.MIN_VALUE;
@@ -43,9 +44,14 @@ public final class LeaderTimeout {
         this.settings = settings;
         this.history = history;
         this.clock = clock;
+        longSteps = new LongSteps(history, clock);
     }
 
     // ---- in an established epoch
+
+    public LongSteps longSteps() {
+        return longSteps;
+    }
 
     long configuredNanos() {
         return settings.get().failover().leaderTimeoutNanos();

@@ -49,10 +49,14 @@ public final class Silence {
     public long remainingNanos() {
         long silentNanos = time.nanos() - lastPacketNanos;
         long grownNanos = Math.max(2 * recentGapNanos(), learned.afterPauseNanos());
-        // The limit takes a scan of all sessions, so it is computed only when it matters.
-        return silentNanos < minTimeoutNanos() || silentNanos >= grownNanos
+        // The limits take a scan of all sessions, so they are computed only when they matter.
+        long remainingNanos = silentNanos < minTimeoutNanos() || silentNanos >= grownNanos
                 ? minTimeoutNanos() - silentNanos
                 : Math.min(grownNanos, learned.maxNanos()) - silentNanos;
+        return remainingNanos > 0
+                ? remainingNanos
+                : Math.max(
+                        remainingNanos, minTimeoutNanos() + learned.longSteps().maxNanos() - silentNanos);
     }
 
     public boolean isTooLong() {

@@ -72,10 +72,12 @@ public enum Timeout {
     DESERTION,
     /// One tick after a pause of this process. Sessions and learners can time out again.
     PAUSE_GRACE,
-    /// A sixth of a session's timeout. Its waiting write is proposed, even without room.
+    /// A sixth of a session's timeout. Its next waiting write is proposed, even without room.
     WAITING_WRITE,
-    /// A minute after writes of two clients. The only writer no longer waits for room.
+    /// A minute after writes of two clients. The only writer then waits only for slow commits.
     SHARED_WRITES,
+    /// Ten minutes after an early commit has delayed a read. Early commits are allowed again.
+    EARLY_COMMIT_PAUSE,
     /// 500 ms, or one tick after a reconfiguration. The former leader closes its links.
     HANDOVER,
     /// `znode.container.checkIntervalMs`. The leader looks for empty containers and expired TTL znodes.
@@ -89,6 +91,8 @@ public enum Timeout {
     SESSION_REPORT,
     /// Until the first unconfirmed session may expire. Its client is disconnected.
     UNCONFIRMED_SESSION,
+    /// 4 s after the end of 100,000 ephemeral znodes. Peers no longer get more time to apply that txn.
+    LONG_STEP,
     /// 1 s. The client that takes most memory may be searched again.
     HEAVIEST_CLIENT,
     /// 20 to 200 ms. The own mark may be saved again.

@@ -33,7 +33,7 @@ class FailoverPacketsTest {
                 Arguments.of(
                         "000003ec ffffffffffffffff 00000010 0000000000000001 0000000000000003 ffffffff",
                         new PeerMessage.InSync(List.of(new ServerId(1), new ServerId(3)))),
-                Arguments.of("000003ef ffffffffffffffff ffffffff ffffffff", new PeerMessage.Renewed()),
+                Arguments.of("000003ef ffffffffffffffff ffffffff ffffffff", new PeerMessage.Renewed(Zxid.UNKNOWN)),
                 Arguments.of(EXPIRIES_BYTES, EXPIRIES),
                 Arguments.of("000003f1 0000000100000005 ffffffff ffffffff", new PeerMessage.Flushed(Zxid.of(1, 5))),
                 Arguments.of("000003ed 0000000100000005 ffffffff ffffffff", new PeerMessage.LastMove(Zxid.of(1, 5))),

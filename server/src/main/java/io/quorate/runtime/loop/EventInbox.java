@@ -33,6 +33,9 @@ public final class EventInbox implements Inbox {
     private ArrayList<Event> serverEvents = new ArrayList<>();
 
     private final RequestScheduler clientEvents = new RequestScheduler();
+    /// False if each waiting connection is known to have a write next.
+    private boolean mayHaveReads;
+
     private boolean closed;
 
     private @Nullable Runnable wakeUp;
@@ -95,6 +98,7 @@ public final class EventInbox implements Inbox {
             awaitCapacity();
             if (!closed) {
                 clientEvents.add(events, sender, nowNanos);
+                mayHaveReads = true;
                 wakeUpIfIdle();
             }
         } finally {
@@ -148,6 +152,7 @@ public final class EventInbox implements Inbox {
         }
         if (event instanceof Event.FromClient fromClient) {
             clientEvents.add(fromClient, null, System.nanoTime());
+            mayHaveReads = true;
         } else {
             // SASL results also go here: their connection and its queue may already be gone.
             serverEvents.add(event);
@@ -157,7 +162,7 @@ public final class EventInbox implements Inbox {
 
     /// Takes the next batch. Must always be called by the same thread.
     ///
-    /// @param maxClientEvents the maximum number of client events in the batch
+    /// @param maxClientEvents the maximum number of client events in the batch; 0 for only pings and reads
     Batch take(int maxClientEvents) {
         lock.lock();
         try {
@@ -166,7 +171,10 @@ public final class EventInbox implements Inbox {
             serverEvents = new ArrayList<>();
             taken.ensureCapacity(taken.size() + Math.min(maxClientEvents, clientEvents.size()));
             Batch batch = new Batch(taken);
-            if (clientEvents.size() > 0) {
+            if (maxClientEvents == 0) {
+                mayHaveReads = mayHaveReads && clientEvents.takeReadsInto(batch);
+            } else if (clientEvents.size() > 0) {
+                mayHaveReads = true;
                 clientEvents.takeInto(batch, maxClientEvents, System.nanoTime());
             }
             notFull.signalAll();
@@ -178,11 +186,11 @@ public final class EventInbox implements Inbox {
 
     /// Whether the consumer must call {@link #take} again. If false, the next event triggers the wake-up callback.
     ///
-    /// @param ofClients whether the consumer currently accepts client events
+    /// @param ofClients whether the consumer currently accepts all client events
     boolean hasMore(boolean ofClients) {
         lock.lock();
         try {
-            wakeUpPending = !serverEvents.isEmpty() || (ofClients && clientEvents.size() > 0);
+            wakeUpPending = !serverEvents.isEmpty() || ((ofClients || mayHaveReads) && clientEvents.size() > 0);
             return wakeUpPending;
         } finally {
             lock.unlock();

@@ -131,7 +131,7 @@ public final class ReplicaLoop implements ReplicaAccess {
         }
     }
 
-    /// Requests wait while the disk is behind. The loop itself keeps running, because the replica needs ticks
+    /// Writes wait while the disk is behind. The loop itself keeps running, because the replica needs ticks
     /// to detect a stalled disk. A server that is not serving takes requests anyway, as they do not reach the disk:
     /// it rejects them, or holds them within the transport's limits on requests in flight.
     private boolean takesRequests() {

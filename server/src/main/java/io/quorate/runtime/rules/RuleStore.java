@@ -93,6 +93,11 @@ public record RuleStore(LiveServerStats stats, @Nullable AuditLog audit) {
             writes.add(create(ZnodePath.CLIENT_RULES));
         }
         Response.Data stored = protectAndRead(ClientRule.PATH, session);
+        if (stored != null && !ClientRule.isFromOperator(Acl.READ_ONLY, stored.stat())) {
+            deleteChildren(ClientRule.PATH, session);
+            writes.add(new Request.Delete(ClientRule.PATH, stored.stat().version()));
+            stored = null;
+        }
         byte[] before = stored == null ? null : stored.data();
         byte[] after = ClientRule.encode(
                 change.applyTo(before == null ? List.of() : ClientRule.decode(before), System.currentTimeMillis()));
@@ -126,6 +131,18 @@ public record RuleStore(LiveServerStats stats, @Nullable AuditLog audit) {
                 return null;
             }
             throw e;
+        }
+    }
+
+    private static void deleteChildren(String path, OwnSession session) throws IOException {
+        List<String> paths = new ArrayList<>(List.of(path));
+        for (int i = 0; i < paths.size(); i++) {
+            String parent = paths.get(i);
+            var children = (Response.Names) session.call(new Request.Watchable(OpCode.GET_CHILDREN, parent, false));
+            children.names().forEach(name -> paths.add(parent + "/" + name));
+        }
+        for (String child : paths.subList(1, paths.size()).reversed()) {
+            session.call(new Request.Delete(child, -1));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.transport.accounts;
 
 import io.quorate.metrics.ClientLoad;
+import io.quorate.model.OpCode;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Event;
 import io.quorate.replica.fairness.FairQueue;
@@ -25,6 +26,7 @@ public final class RequestScheduler {
         /// Taken over from the event loop: the collector makes it expensive to store each event in a long-lived queue.
         private final ArrayDeque<Event.FromClient> events;
 
+        private final ConnectionId id;
         private ClientAccount account;
         private final long maxDelayNanos;
         private long waitingSinceNanos;
@@ -32,6 +34,7 @@ public final class RequestScheduler {
 
         private Connection(ArrayDeque<Event.FromClient> events, Sender sender, long nowNanos) {
             this.events = events;
+            id = events.element().connection();
             account = sender.account;
             maxDelayNanos = FairQueue.maxDelayNanos(sender.timeoutMillis);
             waitingSinceNanos = nowNanos;
@@ -65,7 +68,7 @@ public final class RequestScheduler {
     private Connection append(ArrayDeque<Event.FromClient> events, Sender sender, long nowNanos) {
         size += events.size();
         Connection connection = new Connection(events, sender, nowNanos);
-        Connection earlier = connections.putIfAbsent(events.element().connection(), connection);
+        Connection earlier = connections.putIfAbsent(connection.id, connection);
         if (earlier != null) {
             earlier.events.addAll(events);
             return earlier;
@@ -95,13 +98,27 @@ public final class RequestScheduler {
         }
     }
 
+    /// Adds the next request of each connection if it is no write, and returns whether there was any. Pings and reads
+    /// do not need the disk. A connection keeps its place in the queue, even without events.
+    public boolean takeReadsInto(Batch batch) {
+        int before = size;
+        for (Connection connection : connections.values()) {
+            if (connection.events.peek() instanceof Event.ClientRequest next
+                    && next.request().op().kind() != OpCode.Kind.WRITE) {
+                batch.add(connection.account, connection.events, 1);
+                size--;
+            }
+        }
+        return size < before;
+    }
+
     /// Returns the expected cost.
     private long takeTurn(Connection connection, Batch batch, int maxEvents, long maxNanos) {
         long each = connection.account.nanosPerEvent();
         int count =
-                Math.clamp(maxNanos / each, 1, Math.min(Math.min(TURN_EVENTS, maxEvents), connection.events.size()));
+                Math.min(Math.clamp(maxNanos / each, 1, Math.min(TURN_EVENTS, maxEvents)), connection.events.size());
         if (count == connection.events.size()) {
-            connections.remove(connection.events.element().connection());
+            connections.remove(connection.id);
         }
         batch.add(connection.account, connection.events, count);
         size -= count;

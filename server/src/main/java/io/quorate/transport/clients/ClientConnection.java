@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 /// One client connection. All methods run on the channel's event loop, unless noted otherwise.
 ///
 /// Requests may have to wait: for the handshake's reply, for outstanding requests, or for the client to read
-/// its replies. The socket is not read meanwhile, so at most the bytes of one read are buffered here.
+/// its replies. The socket is not read meanwhile, so at most the bytes of one read are buffered here, except
+/// during a {@link ReadPause}.
 final class ClientConnection extends ChannelInboundHandlerAdapter {
     /// The state of the connection.
     private enum Phase {
@@ -147,6 +148,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         incoming.add(bytes);
+        if (pause != null) {
+            pause.onInput();
+        }
         proceed();
     }
 
@@ -196,6 +200,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             scheduleNextTurn();
         }
         boolean read = (!turnScheduled && mayDispatch()) || phase == Phase.CLOSING || draining;
+        read |= pause != null && pause.readAhead(incoming.bytes());
         if (channel.config().isAutoRead() != read) {
             channel.config().setAutoRead(read);
         }
@@ -268,6 +273,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         delivery.traffic().onRequest(bytes);
     }
 
+    boolean takeBacklog() {
+        return pause != null && pause.takeBacklog();
+    }
+
     /// Resumes a throttled connection. Thread-safe.
     void wake() {
         onLoop(() -> {
@@ -331,7 +340,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             account.rename(client, traffic.outstanding());
         }
         if (delivered.pauseUntilNanos() != ResponseBatch.NO_PAUSE) {
-            pause = pause != null ? pause : new ReadPause(channel.eventLoop(), this::proceed);
+            pause = pause != null
+                    ? pause
+                    : new ReadPause(channel.eventLoop(), listener.readAheadBytes(), this::proceed);
             pause.until(delivered.pauseUntilNanos());
         }
         DisconnectReason ending = delivered.closeReason();
@@ -465,6 +476,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         incoming.discard();
         closeWhenFlushed = false;
         outbox.discard();
+        if (pause != null) {
+            boolean unused = pause.readAhead(0);
+        }
         int[] abandoned = traffic.outstandingBytes();
         if (handshakeDispatched) {
             // Post the requests of the current turn before the disconnect.

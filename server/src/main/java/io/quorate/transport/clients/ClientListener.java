@@ -76,6 +76,7 @@ public final class ClientListener implements AutoCloseable {
     private final FirstMessageReader firstMessageReader = new FirstMessageReader(this);
     private final RequestReader requests = new RequestReader(this);
     private final AtomicLong waitingOutput = new AtomicLong();
+    private final AtomicLong readAheadBytes = new AtomicLong(ReadPause.TOTAL_AHEAD_BYTES);
 
     private final ResponseDispatcher dispatcher;
 
@@ -408,6 +409,10 @@ public final class ClientListener implements AutoCloseable {
     /// The bytes that all clients together have not read yet.
     AtomicLong waitingOutput() {
         return waitingOutput;
+    }
+
+    AtomicLong readAheadBytes() {
+        return readAheadBytes;
     }
 
     HandshakeLimiter handshakes() {

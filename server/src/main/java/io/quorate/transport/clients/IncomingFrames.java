@@ -32,6 +32,10 @@ final class IncomingFrames {
         readableBytes += bytes;
     }
 
+    int bytes() {
+        return readableBytes;
+    }
+
     /// Whether the length of the next frame has arrived.
     boolean hasLength() {
         return readableBytes >= LENGTH_BYTES;

@@ -53,7 +53,7 @@ record RequestReader(ClientListener listener) {
                 .delivery()
                 .requestBatch()
                 .add(
-                        new Event.ClientRequest(connection.id(), request.xid(), effective),
+                        new Event.ClientRequest(connection.id(), request.xid(), effective, connection.takeBacklog()),
                         sender,
                         operation.kind() == OpCode.Kind.WRITE,
                         length);

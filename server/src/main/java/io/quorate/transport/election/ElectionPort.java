@@ -169,7 +169,7 @@ public final class ElectionPort implements AutoCloseable {
         awaitingHello++;
         channel.config().setKeepAlive(settings.keepAlive());
         ElectionConnection connection = new ElectionConnection(this, channel, null);
-        security.encryption().accept(channel);
+        security.encryption().acceptPeer(channel);
         security.sasl()
                 .accept(
                         channel,

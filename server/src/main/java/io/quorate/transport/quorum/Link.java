@@ -9,6 +9,7 @@ import io.netty.util.ReferenceCountUtil;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.MalformedException;
+import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
 import io.quorate.transport.PeerDialer;
@@ -16,6 +17,7 @@ import io.quorate.transport.sasl.Preamble;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +49,13 @@ final class Link extends ChannelInboundHandlerAdapter {
     private final LinkTraffic traffic;
     private final LinkReader reader;
     private final LinkWriter writer;
+    private final ControlCopies copies;
+    private final ControlConnection control;
+
+    /// With this, the learner names the link that a control connection belongs to.
+    private final long token = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+
+    private List<InetSocketAddress> leaderAddresses = List.of();
 
     /// These two fields are owned by the replica thread.
     private JuteWriter scratch = new JuteWriter();
@@ -60,7 +69,9 @@ final class Link extends ChannelInboundHandlerAdapter {
         this.loop = loop;
         this.toLeader = toLeader;
         this.traffic = new LinkTraffic(port.learnerTimes());
-        this.reader = new LinkReader(port, id, toLeader, traffic);
+        this.copies = new ControlCopies(toLeader, port.settings().maxBufferBytes(), System.nanoTime());
+        this.reader = new LinkReader(port, id, toLeader, traffic, copies);
+        this.control = new ControlConnection(port, loop, copies, () -> reader.deliverCopies(paused, System.nanoTime()));
         this.writer = new LinkWriter(port, activity, traffic, this::close);
     }
 
@@ -72,6 +83,14 @@ final class Link extends ChannelInboundHandlerAdapter {
             port.markPending(this);
         }
         return packets;
+    }
+
+    void send(PeerMessage message) {
+        packets().add(message);
+        traffic.onSent(message);
+        if (message instanceof PeerMessage.UpToDate && reader.peerReadsControl()) {
+            packets.offerControl(token);
+        }
     }
 
     /// The caller must deliver or release the batch.
@@ -94,10 +113,8 @@ final class Link extends ChannelInboundHandlerAdapter {
         }
         PeerDialer.RetryPolicy retryPolicy =
                 new PeerDialer.RetryPolicy(TRIES, port.settings().betweenDialsMillis());
-        List<PeerDialer.SetupStep> setupSteps = List.of(
-                port.security().encryption()::onDialed,
-                (dialed, ignored) -> port.security().sasl().onDialed(dialed));
-        dialer = new PeerDialer(loop, setupSteps, retryPolicy, timeoutMillis, this::onConnected, reason -> {
+        leaderAddresses = addresses;
+        dialer = new PeerDialer(loop, port.setupSteps(), retryPolicy, timeoutMillis, this::onConnected, reason -> {
             LOG.warn("Could not connect to the leader at {}: {}", addresses, reason);
             close();
         });
@@ -111,7 +128,7 @@ final class Link extends ChannelInboundHandlerAdapter {
     }
 
     void accepted(Channel accepted) {
-        port.security().encryption().accept(accepted);
+        port.security().encryption().acceptPeer(accepted);
         port.security().sasl().accept(accepted, Preamble.NONE, this::close);
         attach(accepted);
         port.inbox().post(new Event.LearnerConnected(id));
@@ -121,6 +138,23 @@ final class Link extends ChannelInboundHandlerAdapter {
         channel = connected;
         connected.pipeline().addLast(activity, this);
         var unused = connected.closeFuture().addListener(ignored -> close());
+    }
+
+    /// The first packet has shown that this is no link, but the control connection of one.
+    private void joinLink(Channel accepted) {
+        Link main = port.linkWithToken(reader.token());
+        if (main != null) {
+            channel = null;
+            accepted.pipeline().remove(activity).remove(this);
+            main.control.attach(accepted, reader.unread());
+        }
+        close();
+    }
+
+    private void reviewControl(long nowNanos) {
+        if (toLeader && !closed && reader.token() != 0) {
+            control.review(leaderAddresses, reader.token(), nowNanos);
+        }
     }
 
     // ---- closing
@@ -138,6 +172,7 @@ final class Link extends ChannelInboundHandlerAdapter {
         if (channel != null) {
             var unused = channel.close();
         }
+        control.close();
         writer.end();
         reader.end();
     }
@@ -164,7 +199,13 @@ final class Link extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         try {
             if (!closed && message instanceof ByteBuf bytes) {
-                reader.read(bytes);
+                long now = System.nanoTime();
+                reader.read(bytes, now);
+                if (!toLeader && reader.token() != 0) {
+                    joinLink(context.channel());
+                    return;
+                }
+                reviewControl(now);
                 if (reader.hasPartialMessage()) {
                     activity.reportProgress();
                 }
@@ -213,12 +254,20 @@ final class Link extends ChannelInboundHandlerAdapter {
             return;
         }
         writer.deliver(delivered, to, delivered.isUrgent() || reader.hasClients());
+        long now = System.nanoTime();
+        delivered.copyInto(copies, now);
+        reviewControl(now);
+        control.sendSoon(now);
     }
 
     // ---- for its port
 
     LinkId id() {
         return id;
+    }
+
+    long token() {
+        return token;
     }
 
     boolean isAccepted() {

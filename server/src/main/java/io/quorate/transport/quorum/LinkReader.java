@@ -1,6 +1,7 @@
 package io.quorate.transport.quorum;
 
 import io.netty.buffer.ByteBuf;
+import io.quorate.protocol.peer.ControlPacket;
 import io.quorate.protocol.peer.PacketReader;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Event;
@@ -21,6 +22,7 @@ final class LinkReader {
     private final boolean toLeader;
     private final LinkTraffic traffic;
 
+    private final ControlCopies copies;
     private final PacketReader packets;
     private final ReceiveBuffer unread = new ReceiveBuffer();
     private IncomingSnapshots.@Nullable Transfer incoming;
@@ -28,11 +30,15 @@ final class LinkReader {
     /// Until when the learner is assumed to have clients, which may be waiting to see a commit.
     private long hasClientsUntilNanos = System.nanoTime();
 
+    private volatile boolean peerReadsControl;
+    private long token;
+
     /// The decoded events of the current read, which are posted together.
     private List<Event> events = new ArrayList<>();
 
     /// @param toLeader whether this side is the learner, which dials
-    LinkReader(QuorumPort port, LinkId id, boolean toLeader, LinkTraffic traffic) {
+    LinkReader(QuorumPort port, LinkId id, boolean toLeader, LinkTraffic traffic, ControlCopies copies) {
+        this.copies = copies;
         this.port = port;
         this.id = id;
         this.toLeader = toLeader;
@@ -41,14 +47,45 @@ final class LinkReader {
     }
 
     /// Consumes bytes from the socket, and posts the complete messages.
-    void read(ByteBuf bytes) {
+    void read(ByteBuf bytes, long nowNanos) {
+        copies.onBytesRead(bytes.readableBytes(), nowNanos);
         unread.add(bytes);
         if (toLeader) {
             readFromLeader();
         } else {
             readFromLearner();
         }
+        deliverCopies(false, nowNanos);
+    }
+
+    void deliverCopies(boolean isPaused, long nowNanos) {
+        copies.deliver(id, isPaused, nowNanos, events::add);
         dispatch();
+    }
+
+    /// Thread-safe.
+    boolean peerReadsControl() {
+        return peerReadsControl;
+    }
+
+    /// From the peer's CONTROL packet; 0 if it has sent none.
+    long token() {
+        return token;
+    }
+
+    ReceiveBuffer unread() {
+        return unread;
+    }
+
+    /// Consumes the decoded packet, and returns whether the replica gets it.
+    private boolean take(PeerMessage message) {
+        boolean isToken = ControlPacket.is(message);
+        if (isToken) {
+            token = ControlPacket.numberAt(unread.array(), unread.offset());
+            copies.onOffered();
+        }
+        unread.take(packets.consumedBytes());
+        return !isToken && copies.takeOriginal(message);
     }
 
     /// Whether a packet or a snapshot is only partly received.
@@ -83,9 +120,10 @@ final class LinkReader {
             if (message == null) {
                 return;
             }
-            unread.take(packets.consumedBytes());
-            incoming = port.incomingSnapshots().onLeaderMessage(message);
-            events.add(new Event.FromLeader(id, message));
+            if (take(message)) {
+                incoming = port.incomingSnapshots().onLeaderMessage(message);
+                events.add(new Event.FromLeader(id, message));
+            }
         }
     }
 
@@ -94,8 +132,8 @@ final class LinkReader {
         int requests = 0;
         boolean hasClients = false;
         PeerMessage.FromLearner message;
-        while ((message = packets.readFromLearner(unread.array(), unread.offset(), unread.length())) != null) {
-            unread.take(packets.consumedBytes());
+        while (token == 0
+                && (message = packets.readFromLearner(unread.array(), unread.offset(), unread.length())) != null) {
             received += packets.consumedPackets();
             if (message instanceof PeerMessage.Forward) {
                 requests++;
@@ -103,7 +141,12 @@ final class LinkReader {
                 traffic.onReceived(message);
                 hasClients |= showsClients(message);
             }
-            events.add(new Event.FromLearner(id, message));
+            if (ControlCopies.isSupportedBy(message)) {
+                peerReadsControl = true;
+            }
+            if (take(message)) {
+                events.add(new Event.FromLearner(id, message));
+            }
         }
         traffic.countReceived(received, requests);
         if (hasClients || requests > 0) {

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.util.ReferenceCountUtil;
 import io.quorate.protocol.JuteWriter;
+import io.quorate.protocol.peer.ControlPacket;
 import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
 import java.util.ArrayList;
@@ -23,6 +24,9 @@ final class PacketBatch {
 
     private boolean urgent;
     private int count;
+    private long bytes;
+    private final List<PeerMessage> control = new ArrayList<>();
+    private boolean offersControl;
 
     /// @param scratch a buffer that the next batch reuses
     PacketBatch(JuteWriter scratch) {
@@ -33,6 +37,9 @@ final class PacketBatch {
         // A COMMIT is not urgent for a learner that has logged the proposal, unless one of its clients is waiting.
         urgent |= !(message instanceof PeerMessage.Commit);
         count++;
+        if (ControlCopies.isControl(message)) {
+            control.add(message);
+        }
         PeerCodec.write(message, scratch);
         if (scratch.size() >= PIECE_BYTES) {
             pack();
@@ -45,10 +52,24 @@ final class PacketBatch {
         pieces.add(message);
     }
 
+    void offerControl(long token) {
+        offersControl = true;
+        ControlPacket.write(token, scratch);
+    }
+
+    void copyInto(ControlCopies copies, long nowNanos) {
+        if (offersControl) {
+            copies.onOffered();
+        }
+        copies.onBytesSent(bytes, nowNanos);
+        control.forEach(message -> copies.onSent(message, nowNanos));
+    }
+
     /// Moves the packets from the scratch buffer into a piece.
     void pack() {
         if (scratch.size() > 0) {
             pieces.add(ByteBufAllocator.DEFAULT.buffer(scratch.size()).writeBytes(scratch.buffer(), 0, scratch.size()));
+            bytes += scratch.size();
             scratch.reset();
         }
     }

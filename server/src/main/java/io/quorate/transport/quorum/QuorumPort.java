@@ -11,6 +11,7 @@ import io.quorate.replica.LinkId;
 import io.quorate.transport.EventLoops;
 import io.quorate.transport.Inbox;
 import io.quorate.transport.LimitedLog;
+import io.quorate.transport.PeerDialer;
 import io.quorate.transport.PeerListener;
 import io.quorate.transport.PeerSecurity;
 import io.quorate.transport.SocketLoops;
@@ -98,8 +99,7 @@ public final class QuorumPort implements AutoCloseable {
     public void send(LinkId link, PeerMessage message) {
         Link target = links.get(link);
         if (target != null) {
-            target.packets().add(incomingSnapshots.withReceivedPart(message));
-            target.traffic().onSent(message);
+            target.send(incomingSnapshots.withReceivedPart(message));
         }
     }
 
@@ -256,6 +256,20 @@ public final class QuorumPort implements AutoCloseable {
 
     void markPending(Link link) {
         pendingLinks.add(link);
+    }
+
+    @Nullable
+    Link linkWithToken(long token) {
+        return links.values().stream()
+                .filter(link -> link.token() == token)
+                .findAny()
+                .orElse(null);
+    }
+
+    List<PeerDialer.SetupStep> setupSteps() {
+        return List.of(
+                security.encryption()::onDialed,
+                (dialed, ignored) -> security.sasl().onDialed(dialed));
     }
 
     void remove(Link link) {

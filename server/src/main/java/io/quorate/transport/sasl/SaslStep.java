@@ -17,7 +17,8 @@ final class SaslStep {
     /// Calls exactly one of the two callbacks, on the event loop of `channel`.
     static void run(
             Channel channel, Action action, Consumer<byte @Nullable []> onSuccess, Consumer<SaslException> onFailure) {
-        Thread.ofVirtual().name("sasl").start(() -> {
+        // A virtual thread would wait behind the handshakes of clients.
+        Thread.ofPlatform().daemon().name("sasl").start(() -> {
             try {
                 byte[] token = action.run();
                 channel.eventLoop().execute(() -> onSuccess.accept(token));

@@ -15,6 +15,9 @@ import java.net.SocketAddress;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +36,19 @@ public record Encryption(@Nullable Certificates certificates, boolean alsoPlain,
     private static final Executor HANDSHAKE_EXECUTOR =
             work -> Thread.ofVirtual().name("handshake").start(work);
 
+    private static final int MAX_PEER_THREADS = 8;
+
+    /// Virtual threads run in order and are not preempted. After a failover, the handshakes that form the next quorum
+    /// would wait there behind those of all reconnecting clients.
+    private static final Executor PEER_EXECUTOR = new ThreadPoolExecutor(
+            0,
+            MAX_PEER_THREADS,
+            0,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            Thread.ofPlatform().daemon().name("peer handshake").factory(),
+            (work, ignored) -> HANDSHAKE_EXECUTOR.execute(work));
+
     public static Encryption required(Certificates certificates) {
         return new Encryption(certificates, false, false);
     }
@@ -46,9 +62,22 @@ public record Encryption(@Nullable Certificates certificates, boolean alsoPlain,
 
     /// Sets up TLS on an accepted connection.
     public void accept(Channel channel) {
+        accept(channel, HANDSHAKE_EXECUTOR);
+    }
+
+    private void accept(Channel channel, Executor executor) {
         if (certificates != null) {
-            channel.pipeline().addLast(alsoPlain ? new TlsDetector(certificates) : accepting(certificates, channel));
+            channel.pipeline()
+                    .addLast(
+                            alsoPlain
+                                    ? new TlsDetector(certificates, executor)
+                                    : accepting(certificates, channel, executor));
         }
+    }
+
+    /// Like {@link #accept(Channel)}, for a connection from another server.
+    public void acceptPeer(Channel channel) {
+        accept(channel, PEER_EXECUTOR);
     }
 
     /// Sets up TLS on a connection that this server has dialed.
@@ -63,7 +92,7 @@ public record Encryption(@Nullable Certificates certificates, boolean alsoPlain,
         Promise<Channel> handshakeDone = channel.eventLoop().newPromise();
         channel.pipeline().addLast(new PendingTls(keys, () -> {
             SslHandler handler = keys.clientContext()
-                    .newHandler(channel.alloc(), host.getHostString(), host.getPort(), HANDSHAKE_EXECUTOR);
+                    .newHandler(channel.alloc(), host.getHostString(), host.getPort(), PEER_EXECUTOR);
             var unused = PromiseNotifier.cascade(handler.handshakeFuture(), handshakeDone);
             return handler;
         }));
@@ -73,19 +102,18 @@ public record Encryption(@Nullable Certificates certificates, boolean alsoPlain,
         return handshakeDone;
     }
 
-    private static PendingTls accepting(Certificates keys, Channel channel) {
+    private static PendingTls accepting(Certificates keys, Channel channel, Executor executor) {
         // Read the address now: it may be unavailable if the channel closes during the wait.
         SocketAddress remote = channel.remoteAddress();
-        return new PendingTls(keys, () -> handler(keys, channel, remote));
+        return new PendingTls(keys, () -> handler(keys, channel, remote, executor));
     }
 
-    private static SslHandler handler(Certificates keys, Channel channel, SocketAddress address) {
+    private static SslHandler handler(Certificates keys, Channel channel, SocketAddress address, Executor executor) {
         if (!(address instanceof InetSocketAddress remote)) {
-            return keys.serverContext().newHandler(channel.alloc(), HANDSHAKE_EXECUTOR);
+            return keys.serverContext().newHandler(channel.alloc(), executor);
         }
         SslHandler handler = keys.serverContext()
-                .newHandler(
-                        channel.alloc(), remote.getAddress().getHostAddress(), remote.getPort(), HANDSHAKE_EXECUTOR);
+                .newHandler(channel.alloc(), remote.getAddress().getHostAddress(), remote.getPort(), executor);
         keys.enableClientHostnameCheck(handler.engine());
         return handler;
     }
@@ -127,8 +155,10 @@ public record Encryption(@Nullable Certificates certificates, boolean alsoPlain,
     /// Adds the TLS handler if the first byte of the connection starts a handshake.
     private static final class TlsDetector extends ChannelInboundHandlerAdapter {
         private final Certificates keys;
+        private final Executor executor;
 
-        TlsDetector(Certificates keys) {
+        TlsDetector(Certificates keys, Executor executor) {
+            this.executor = executor;
             this.keys = keys;
         }
 
@@ -137,7 +167,7 @@ public record Encryption(@Nullable Certificates certificates, boolean alsoPlain,
             if (message instanceof ByteBuf bytes && bytes.isReadable()) {
                 ChannelPipeline pipeline = context.pipeline();
                 if (bytes.getUnsignedByte(bytes.readerIndex()) == HANDSHAKE) {
-                    pipeline.addAfter(context.name(), null, accepting(keys, context.channel()));
+                    pipeline.addAfter(context.name(), null, accepting(keys, context.channel(), executor));
                 }
                 context.fireChannelRead(message);
                 pipeline.remove(this);

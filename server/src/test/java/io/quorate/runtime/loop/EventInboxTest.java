@@ -42,6 +42,21 @@ final class EventInboxTest {
     }
 
     @Test
+    void whileTheDiskIsBehindOnlyWritesAndTheRequestsAfterThemWait() {
+        Event write = new Event.ClientRequest(LOUD, 1, new Request.Delete("/a", -1));
+        inbox.post(List.of(write, request(LOUD, 2), request(QUIET, 1)));
+
+        assertThat(inbox.hasMore(false)).isTrue();
+        assertThat(take(0)).containsExactly(request(QUIET, 1));
+        assertThat(take(0)).isEmpty();
+        assertThat(inbox.hasMore(false)).isFalse();
+        assertThat(take(10)).containsExactly(write, request(LOUD, 2));
+
+        inbox.post(request(LOUD, 3));
+        assertThat(take(10)).containsExactly(request(LOUD, 3));
+    }
+
+    @Test
     void newClientIsServedInTheNextRound() {
         for (int xid = 1; xid <= 100; xid++) {
             inbox.post(request(LOUD, xid));

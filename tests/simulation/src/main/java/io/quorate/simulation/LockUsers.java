@@ -39,6 +39,7 @@ final class LockUsers implements LockClient.Observer {
     private final World world;
     private final boolean isBadDay;
     private final boolean isMild;
+    private final boolean isBusy;
     private final List<LockClient> clients = new ArrayList<>();
 
     /// Until when the client of each session may assume that it is connected.
@@ -56,6 +57,7 @@ final class LockUsers implements LockClient.Observer {
         world = checked.world();
         isBadDay = BadDays.isBadDay(plan);
         isMild = BadDays.isMild(plan);
+        isBusy = BadDays.isBusy(plan);
     }
 
     /// ZooKeeper's servers, and servers with ZooKeeper's failover, do not confirm sessions.
@@ -114,12 +116,12 @@ final class LockUsers implements LockClient.Observer {
         }
     }
 
-    /// An impatient client leaves a paused ZooKeeper, too.
+    /// An impatient client leaves a paused ZooKeeper, too. So does one whose write waits behind an import.
     @Override
     public void onDisconnected(LockClient client) {
         boolean hasLed = nowMillis() - ledAtMillis.getOrDefault(client.server(), 0L) < 1000;
-        if (isMild && !(hasLed && client.isImpatient())) {
-            throw Guarantee.I_UNDISTURBED.violation("short faults have disconnected %s", client);
+        if (isMild && !(hasLed && client.isImpatient()) && !(isBusy && client.isWriting())) {
+            throw Guarantee.I_UNDISTURBED.violation("load or short faults have disconnected %s", client);
         }
     }
 
@@ -164,8 +166,8 @@ final class LockUsers implements LockClient.Observer {
     }
 
     private void checkRole(Machine machine, Status status) {
-        if (isMild && status.epoch() > MAX_MILD_EPOCHS) {
-            throw Guarantee.I_UNDISTURBED.violation("short faults have caused epoch %s", status.epoch());
+        if (isMild && status.epoch() > (isBusy ? 1 : MAX_MILD_EPOCHS)) {
+            throw Guarantee.I_UNDISTURBED.violation("load or short faults have caused epoch %s", status.epoch());
         }
         if (status.state() == ServerState.LEADING) {
             ledAtMillis.put(machine.id(), nowMillis());

@@ -2,6 +2,7 @@ package io.quorate.simulation;
 
 import io.quorate.model.ServerId;
 import io.quorate.simulation.client.Clients;
+import io.quorate.simulation.client.Importer;
 import io.quorate.simulation.client.Operator;
 import io.quorate.simulation.client.ReadOnlyClient;
 import io.quorate.simulation.client.ReconfigRequests;
@@ -35,6 +36,7 @@ public final class Simulation {
     private final List<ReadOnlyClient> readers = new ArrayList<>();
     private final ReconfigRequests changes;
     private final Operator operator;
+    private final Importer importer;
 
     private Simulation(Plan plan) {
         this.plan = plan;
@@ -43,6 +45,7 @@ public final class Simulation {
         world = checked.world();
         faults = checked.faults();
         operator = new Operator(checked.environment(), world.operatorView(), randomStreams.stream("operator"));
+        importer = new Importer(checked.environment());
         changes = new ReconfigRequests(operator, world::leaderId);
         clients = new Clients(plan.clients(), checked.environment(), randomStreams);
         for (int i = 1; plan.setting().service().readOnlyMode() && i <= READ_ONLY_CLIENTS; i++) {
@@ -131,6 +134,7 @@ public final class Simulation {
             case CUT_CLIENT -> faults.cutClient(first, action.number(1));
             case BREAK_CLIENTS -> faults.breakClients(first);
             case SLOW_DISK -> faults.slowDisk(first, action.number(1));
+            case SLOW_CPU -> faults.slowCpu(first, action.number(1));
             case FAIL_DISK -> faults.failDisk(first, action.number(1));
             case FILL_DISK -> faults.fillDisk(first, action.argument(1));
             case REPAIR_DISK -> faults.repairDisk(first);
@@ -156,6 +160,7 @@ public final class Simulation {
                         action.arguments().stream().skip(1).map(Long::intValue).toList());
             case MEMORY_LIMIT -> faults.setMemoryLimit(first, action.argument(1));
             case LIMIT -> operator.limit(first);
+            case IMPORT -> importer.start(new ServerId(first), action.number(1), action.argument(2));
             case GROW -> clients.grow(first, action.argument(1));
             case PURGE -> faults.purge(first, action.number(1));
             case PIPELINE -> clients.pipeline(first, action.argument(1));

@@ -36,7 +36,8 @@ public final class Connecting extends FollowerPhase {
                     PeerCodec.PROTOCOL_VERSION,
                     context.membership().config().version(),
                     PeerCapabilities.ofServer(context.settings().txns().maxReadBytes())
-                            .with(PeerCapabilities.Feature.EARLY_COMMITS, true),
+                            .with(PeerCapabilities.Feature.EARLY_COMMITS, true)
+                            .with(PeerCapabilities.Feature.CONTROL_CONNECTION, true),
                     context.standing().report()));
         }
         return this;

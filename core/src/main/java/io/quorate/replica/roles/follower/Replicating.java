@@ -70,7 +70,7 @@ public final class Replicating extends LoggingPhase {
                 committedTxns.onRevalidated(session, valid, proposals.committed());
             case PeerMessage.Synced ignored -> committedTxns.onSyncReply(proposals.committed());
             case PeerMessage.Flushed(Zxid zxid) -> flushedByLeader = zxid;
-            case PeerMessage.Renewed ignored -> observers.onRenewed();
+            case PeerMessage.Renewed renewed -> observers.onRenewed(renewed);
             case PeerMessage.Expiries expiries -> context.expiries().apply(expiries);
             case PeerMessage.InSync(List<ServerId> voters) -> inSync = voters;
             case PeerMessage.HandOver(ServerId successor) ->

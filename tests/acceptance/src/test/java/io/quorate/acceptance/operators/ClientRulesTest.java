@@ -10,6 +10,7 @@ import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Http;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
+import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
@@ -23,6 +24,8 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.NoAuthException;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.proto.ExistsRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -136,6 +139,35 @@ final class ClientRulesTest extends OnTestbed {
         poll(login("noisy", first));
     }
 
+    /// At the rate of the limit, the backlog would renew the session for ten minutes.
+    @Test
+    void theBacklogOfAFrozenHolderDoesNotKeepItsLock() throws Exception {
+        Member server = testbed.standalone(
+                Flavor.QUORATE, Map.of("admin.enableServer", "true", "tickTime", "200", "minSessionTimeout", "3000"));
+        StockClient next = login("operator", server);
+        String limit = "/commands/client_rule?action=limit&rate=10&client=ip:127.0.0.1";
+        assertThat(Http.send(Http.request(server.adminPort(), limit)
+                                .header("Authorization", "digest operator:secret")
+                                .POST(HttpRequest.BodyPublishers.noBody()))
+                        .statusCode())
+                .isEqualTo(200);
+        RawSession holder = testbed.closing(new RawSession(server, 3000));
+        holder.createEphemeral("/lock");
+        RawSession.Body exists = out -> new ExistsRequest("/lock", false).serialize(out, "");
+        Eventually.holds("the holder is limited", () -> {
+            for (int i = 0; i < 12; i++) {
+                assertThat(holder.ask(OpCode.exists, exists).error()).isZero();
+            }
+            return counts(server).getOrDefault("limit", 0L) > 0;
+        });
+
+        for (int i = 0; i < 6000; i++) {
+            int _ = holder.send(OpCode.exists, exists);
+        }
+
+        Eventually.holds("the lock is free", () -> next.zk().exists("/lock", false) == null);
+    }
+
     @Test
     void aClientThatHasTakenAllMemoryAndConnectionsCanBeRefused() throws Exception {
         Member server = testbed.standalone(
@@ -171,7 +203,12 @@ final class ClientRulesTest extends OnTestbed {
         StockClient noisy = login("noisy", first);
         noisy.create("/app", CreateMode.EPHEMERAL);
         // ZooKeeper does not reserve the name.
-        testbed.connect(ensemble.member(3)).create(PARENT);
+        StockClient forger = testbed.connect(ensemble.member(3));
+        forger.create(PARENT);
+        forger.create(RULES, ("REFUSE 0 1 0 " + NOISY).getBytes(UTF_8));
+        forger.create(RULES + "/child");
+        noisy.create("/later");
+        assertThat(counts(first)).isEmpty();
         List<String> access = List.of(
                 "--server", ensemble.connectString(), "--config", first.config().toString(), "--auth", "ada:secret");
 
@@ -179,6 +216,7 @@ final class ClientRulesTest extends OnTestbed {
         assertThat(limit.succeeded()).contains("is limited to 20");
         assertThat(limit.err()).contains(ensemble.member(3).address(), "ZooKeeper, which enforces no rules");
         exceed("limit", noisy, first);
+        assertThat(counts(first)).containsOnlyKeys("limit");
         assertProtected(noisy);
 
         Command close = testbed.script("quorate", "clients", "close", NOISY, access);

@@ -120,7 +120,7 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
     }
 
     private void touch(ServerView server, Event event, List<Effect> effects) {
-        if (event instanceof Event.ClientRequest(var connection, int _, var _)) {
+        if (event instanceof Event.ClientRequest(var connection, int _, var _, boolean isBacklog) && !isBacklog) {
             ConnectionTracker.Handshake on = conversations.on(server.id(), connection);
             if (on != null && on.granted() != null && roles.before(server.id()).serving()) {
                 touch(on.granted(), on.timeoutMillis());
@@ -239,7 +239,7 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
     /// step; its txn has the request's xid.
     static boolean isRequested(LoggedTxn close, Event event) {
         Request request = null;
-        if (event instanceof Event.ClientRequest(var _, int _, Request own)) {
+        if (event instanceof Event.ClientRequest(var _, int _, Request own, boolean _)) {
             request = own;
         } else if (event instanceof Event.FromLearner(var _, PeerMessage.Forward forward)) {
             request = forward.request();

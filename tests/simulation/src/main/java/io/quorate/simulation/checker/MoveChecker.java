@@ -126,7 +126,7 @@ final class MoveChecker implements SimulationListener {
     private static void onEvent(Tracked tracked, Event event) {
         if (event instanceof Event.ClientDisconnected(ConnectionId connection)) {
             tracked.connections.remove(connection);
-        } else if (event instanceof Event.ClientRequest(ConnectionId id, int xid, Request request)) {
+        } else if (event instanceof Event.ClientRequest(ConnectionId id, int xid, Request request, boolean _)) {
             Connection connection = tracked.connections.get(id);
             if (connection != null && request.op().kind() == OpCode.Kind.WRITE) {
                 connection.session.writers.put(xid, connection);

@@ -37,7 +37,7 @@ final class RequestTracker implements SimulationListener {
 
     @Override
     public void stepped(ServerView server, Event event, List<Effect> effects) {
-        if (event instanceof Event.ClientRequest(var connection, int xid, Request request)) {
+        if (event instanceof Event.ClientRequest(var connection, int xid, Request request, boolean _)) {
             SessionId session = conversations.sessionOn(server.id(), connection);
             if (session != null && request.op().kind() == OpCode.Kind.WRITE) {
                 received.put(new WriteId(session, xid), request);

@@ -34,7 +34,9 @@ final class TouchReportChecker implements SimulationListener {
         ServerId id = server.id();
         // A held request counts only when it is released.
         boolean following = roles.before(id).isFollowing() && roles.before(id).serving();
-        if (event instanceof Event.ClientRequest(ConnectionId connection, int _, var _) && following) {
+        if (event instanceof Event.ClientRequest(ConnectionId connection, int _, var _, boolean isBacklog)
+                && !isBacklog
+                && following) {
             SessionId session = conversations.sessionOn(id, connection);
             if (session != null && !isLocal.test(session)) {
                 active.add(session);

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class LockClient implements RecordedConnection.Listener {
     /// What the application experiences.
     public interface Observer {
+        /// The client has an ephemeral znode, and takes this message as proof that it still has.
         void onMessage(SessionId session, int timeoutMillis);
 
         void onAcquired(LockClient client);
@@ -40,6 +41,8 @@ public final class LockClient implements RecordedConnection.Listener {
     private static final int EPHEMERAL = 1;
     private static final int MAX_LIFE_TICKS = 40;
 
+    /// The holder sends these just before it dies. Under a limit, they wait for much longer than its timeout.
+    private static final int LAST_REQUESTS = 40;
     /// This client writes where the others ping.
     private static final int WRITER = 4;
 
@@ -61,6 +64,8 @@ public final class LockClient implements RecordedConnection.Listener {
     private int server;
     private long connections;
     private boolean ownsLock;
+    private boolean isRegistered;
+    private int writesInFlight;
     private boolean hasEnded;
     private @Nullable RecordedConnection line;
 
@@ -95,6 +100,11 @@ public final class LockClient implements RecordedConnection.Listener {
         return ownsLock && line != null;
     }
 
+    /// Whether the last connection has an unanswered write, behind which its pings wait.
+    public boolean isWriting() {
+        return writesInFlight > 0;
+    }
+
     /// The server of the last connection.
     public ServerId server() {
         return world.servers().get(server);
@@ -111,6 +121,9 @@ public final class LockClient implements RecordedConnection.Listener {
             return;
         }
         if (line != null) {
+            for (int i = 0; i < LAST_REQUESTS && ownsLock(); i++) {
+                look(line);
+            }
             line.abandon(0, random.nextBoolean() ? 0 : ticksNanos(MAX_LIFE_TICKS));
             line = null;
         }
@@ -126,6 +139,7 @@ public final class LockClient implements RecordedConnection.Listener {
         password = new byte[16];
         seen = Zxid.ZERO;
         ownsLock = false;
+        isRegistered = false;
     }
 
     // ---- the connection
@@ -161,6 +175,7 @@ public final class LockClient implements RecordedConnection.Listener {
                 return;
             }
             if (isPingDue && writes) {
+                writesInFlight++;
                 monitored.send(++xid, new Request.SetData("/", new byte[0], -1));
             } else if (isPingDue) {
                 monitored.ping();
@@ -186,7 +201,12 @@ public final class LockClient implements RecordedConnection.Listener {
         }
         session = response.session();
         password = response.password();
-        observer.onMessage(session, timeoutMillis);
+        writesInFlight = 0;
+        onMessage();
+        if (!isRegistered && number % 2 == 1) {
+            // As in the queue of a lock. The other clients own nothing while they wait.
+            create(from, LOCK + "-" + session);
+        }
         look(from);
     }
 
@@ -202,20 +222,33 @@ public final class LockClient implements RecordedConnection.Listener {
 
     // ---- the lock
 
+    private void onMessage() {
+        if (isRegistered) {
+            observer.onMessage(session, timeoutMillis);
+        }
+    }
+
+    private void create(RecordedConnection on, String path) {
+        writesInFlight++;
+        on.send(++xid, new Request.Create(OpCode.CREATE, path, new byte[0], Acl.OPEN, EPHEMERAL, 0));
+    }
+
     private void look(RecordedConnection on) {
         on.send(++xid, new Request.Watchable(OpCode.EXISTS, LOCK, true));
     }
 
     @Override
     public void onReply(RecordedConnection from, @Nullable Request request, ServerMessage.Reply reply) {
-        observer.onMessage(session, timeoutMillis);
+        writesInFlight -= request != null && request.op().kind() == OpCode.Kind.WRITE ? 1 : 0;
+        isRegistered |= request instanceof Request.Create && reply.error() == ErrorCode.OK;
+        onMessage();
         seen = Zxid.max(seen, reply.zxid());
         if (reply.body() instanceof Response.StatOnly(Stat stat) && stat.ephemeralOwner() == session.value()) {
             ownsLock = true;
             observer.onAcquired(this);
         } else if (reply.error() == ErrorCode.NO_NODE) {
             // The watch reports the result.
-            from.send(++xid, new Request.Create(OpCode.CREATE, LOCK, new byte[0], Acl.OPEN, EPHEMERAL, 0));
+            create(from, LOCK);
         }
     }
 

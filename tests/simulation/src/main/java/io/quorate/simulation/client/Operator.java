@@ -58,13 +58,15 @@ public final class Operator {
                 .flatMap(client -> IntStream.of(client, LockClient.FIRST_NUMBER + client))
                 .mapToObj(client -> new ClientRule(ClientRule.Action.LIMIT, "ip:10.0.0." + client, perSecond, 0, 0))
                 .toList();
-        List<Request> creates =
-                List.of(create(ZnodePath.CLIENT_RULES, new byte[0]), create(ClientRule.PATH, ClientRule.encode(rules)));
+        List<Request> creates = List.of(
+                create(ZnodePath.CLIENT_RULES),
+                create(ClientRule.PATH),
+                new Request.SetData(ClientRule.PATH, ClientRule.encode(rules), 0));
         new Attempt(() -> new Request.Multi(OpCode.MULTI, creates), ATTEMPTS).begin();
     }
 
-    private static Request create(String path, byte[] data) {
-        return new Request.Create(OpCode.CREATE, path, data, List.copyOf(Acl.OPEN), 0, 0);
+    private static Request create(String path) {
+        return new Request.Create(OpCode.CREATE, path, new byte[0], List.copyOf(Acl.READ_ONLY), 0, 0);
     }
 
     private final class Attempt implements RecordedConnection.Listener {

@@ -38,6 +38,8 @@ public enum ActionType {
     CUT_CLIENT("client server"),
     BREAK_CLIENTS("server"),
     SLOW_DISK("server times"),
+    /// Each event takes the server's process this long, until it restarts.
+    SLOW_CPU("server micros"),
     FAIL_DISK("server operation"),
     FILL_DISK("server bytes"),
     REPAIR_DISK("server"),
@@ -75,6 +77,8 @@ public enum ActionType {
     PURGE("server snapshots"),
     /// An operator limits every client to this many requests per second, for the rest of the run.
     LIMIT("rate"),
+    /// A further client keeps 60 writes of this size in flight for `millis`.
+    IMPORT("server bytes millis"),
     OPERATE("client choice"),
     /// The client sends several requests without waiting.
     PIPELINE("client choice"),

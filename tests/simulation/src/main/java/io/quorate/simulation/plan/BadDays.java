@@ -17,21 +17,29 @@ public final class BadDays {
     private static final int SHORT_HANG_MILLIS = 8000;
     private static final int LONG_FAULT_MILLIS = 14_000;
 
+    private static final int BUSY_DAY_SEEDS = 5;
+    private static final int IMPORT_MILLIS = 20_000;
+    private static final int THIN_LINK_BYTES = 200_000;
+
     private BadDays() {}
 
     public static boolean isBadDay(Plan plan) {
         return plan.clients() == 0;
     }
 
-    /// Whether the only faults are short pauses, or disks that hang for less than `syncLimit`.
+    /// Whether the only faults are load, short pauses, or disks that hang for less than `syncLimit`.
     public static boolean isMild(Plan plan) {
         return isBadDay(plan)
                 && plan.actions().stream().allMatch(action -> switch (action.actionType()) {
-                    case START, LIMIT, REPAIR_DISK -> true;
+                    case START, LIMIT, REPAIR_DISK, IMPORT, SLOW_CPU -> true;
                     case FREEZE -> action.argument(1) <= SHORT_PAUSE_MILLIS;
                     case SLOW_DISK -> isRepairedSoon(plan, action.atMillis());
                     default -> false;
                 });
+    }
+
+    public static boolean isBusy(Plan plan) {
+        return plan.actions().stream().anyMatch(action -> action.actionType() == ActionType.IMPORT);
     }
 
     private static boolean isRepairedSoon(Plan plan, long fromMillis) {
@@ -47,6 +55,9 @@ public final class BadDays {
         settings.failover = FailoverSettings.DEFAULT;
         settings.guards = new GuardSettings(true, 0);
         settings.latencyMicros = random.nextBoolean() ? 300 : 10_000;
+        if (seed % BUSY_DAY_SEEDS == 0) {
+            return busyDay(seed, settings, random);
+        }
         PlanBuilder builder = new PlanBuilder(random, settings.build());
         builder.add(0, ActionType.START, 0);
         int kind = random.nextInt(4);
@@ -62,6 +73,21 @@ public final class BadDays {
             builder.add(CALM_START_MILLIS / 2, ActionType.LIMIT, 1);
         }
         return new Plan(seed, builder.setting, 0, DAY_MILLIS, builder.actions());
+    }
+
+    /// The import is a queue of up to six seconds on each link.
+    private static Plan busyDay(long seed, EnsembleSettings.Builder settings, RandomGenerator random) {
+        settings.bytesPerSecond = THIN_LINK_BYTES;
+        PlanBuilder builder = new PlanBuilder(random, settings.build());
+        builder.add(0, ActionType.START, 0);
+        builder.add(CALM_START_MILLIS, ActionType.SLOW_CPU, builder.anyServer(), random.nextInt(2000));
+        builder.add(
+                CALM_START_MILLIS,
+                ActionType.IMPORT,
+                builder.anyServer(),
+                random.nextInt(10_000, 20_000),
+                IMPORT_MILLIS);
+        return new Plan(seed, builder.setting, 0, DAY_MILLIS / 2, builder.actions());
     }
 
     // Each of these returns the time until the next fault.

@@ -23,7 +23,8 @@ final class Permissions {
             return true;
         }
         for (Identity identity : identities) {
-            if (identity.scheme().equals(SUPER)) {
+            if (identity.scheme().equals(SUPER)
+                    || (identity.scheme().equals(DIGEST) && userOf(identity).equals(SUPER))) {
                 return true;
             }
         }

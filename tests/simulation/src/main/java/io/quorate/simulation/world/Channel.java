@@ -73,11 +73,6 @@ final class Channel {
         }
     }
 
-    /// Later messages do not arrive before this time.
-    void delayUntil(long nanos) {
-        lastArrivalNanos = Math.max(lastArrivalNanos, nanos);
-    }
-
     /// Drops all queued and in-flight messages.
     void breakOff() {
         broken = true;

@@ -5,6 +5,7 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.Event;
+import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /// A connection between a client and a server.
@@ -12,23 +13,31 @@ final class ClientConnection implements ClientNetwork.Connection {
     /// The approximate size of a message.
     private static final int MESSAGE_BYTES = 100;
 
+    private static final long REPLY_NANOS = 100_000;
+
+    private final Scheduler scheduler;
     private final Machine machine;
     private final ConnectionId id;
     private final String address;
     private final Channel up;
     private final Channel down;
     private final ClientNetwork.Listener listener;
+    private final ArrayDeque<Event.ClientRequest> unread = new ArrayDeque<>();
     private @Nullable ServerProcess process;
     private boolean handshakeReceived;
     private boolean closed;
+    private boolean hasNewInput;
+    private long pausedUntilNanos;
 
     ClientConnection(
+            Scheduler scheduler,
             Machine machine,
             ConnectionId id,
             String address,
             Channel up,
             Channel down,
             ClientNetwork.Listener listener) {
+        this.scheduler = scheduler;
         this.machine = machine;
         this.id = id;
         this.address = address;
@@ -68,7 +77,28 @@ final class ClientConnection implements ClientNetwork.Connection {
 
     @Override
     public void request(int xid, Request request) {
-        up.send(MESSAGE_BYTES, () -> post(new Event.ClientRequest(id, xid, request)));
+        up.send(MESSAGE_BYTES, () -> {
+            unread.add(new Event.ClientRequest(id, xid, request));
+            hasNewInput = true;
+            if (unread.size() == 1) {
+                read();
+            }
+        });
+    }
+
+    /// Once a limit has paused the connection, its requests are read one by one.
+    private void read() {
+        if (scheduler.nowNanos() < pausedUntilNanos) {
+            scheduler.at(pausedUntilNanos, this::read);
+            return;
+        }
+        Event.ClientRequest next = unread.remove();
+        post(new Event.ClientRequest(id, next.xid(), next.request(), !hasNewInput));
+        hasNewInput = false;
+        pausedUntilNanos = pausedUntilNanos == 0 ? 0 : scheduler.nowNanos() + REPLY_NANOS;
+        if (!unread.isEmpty()) {
+            read();
+        }
     }
 
     @Override
@@ -105,7 +135,7 @@ final class ClientConnection implements ClientNetwork.Connection {
     }
 
     void pause(long untilNanos) {
-        up.delayUntil(untilNanos);
+        pausedUntilNanos = untilNanos;
     }
 
     void closeFromServer() {

@@ -306,4 +306,11 @@ public final class FaultInjector {
             }
         }
     }
+
+    public void slowCpu(int server, int eventMicros) {
+        ServerProcess process = world.machine(new ServerId(server)).process();
+        if (process != null) {
+            process.setEventNanos(TimeUnit.MICROSECONDS.toNanos(eventMicros));
+        }
+    }
 }

@@ -97,8 +97,9 @@ final class LearnerConnector {
     }
 
     private void connect(ServerProcess learner, LinkId link, ServerProcess leader) {
-        LinkEnd near = new LinkEnd(learner, link, true, channel(learner, leader));
-        LinkEnd far = new LinkEnd(leader, leader.connections().nextAccepted(), false, channel(leader, learner));
+        LinkEnd near = new LinkEnd(learner, link, true, world.scheduler(), path(learner, leader));
+        LinkEnd far = new LinkEnd(
+                leader, leader.connections().nextAccepted(), false, world.scheduler(), path(leader, learner));
         LinkEnd.connect(near, far);
         learner.connections().add(near);
         leader.connections().add(far);
@@ -106,7 +107,7 @@ final class LearnerConnector {
         learner.post(new Event.LeaderConnected(link));
     }
 
-    private Channel channel(ServerProcess from, ServerProcess to) {
-        return new Channel(world.scheduler(), world.path(from.machine(), to.machine()));
+    private NetworkPath path(ServerProcess from, ServerProcess to) {
+        return world.path(from.machine(), to.machine());
     }
 }

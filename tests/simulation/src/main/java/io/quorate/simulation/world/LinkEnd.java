@@ -9,6 +9,7 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
 import io.quorate.runtime.disk.MissedTxns;
+import io.quorate.transport.quorum.ControlCopies;
 import io.quorate.transport.quorum.IncomingSnapshots;
 import io.quorate.transport.quorum.SharedSnapshotEncodings;
 import io.quorate.transport.quorum.SnapshotMessage;
@@ -31,18 +32,26 @@ final class LinkEnd {
     private final PacketReader packets = new PacketReader(JuteReader.MAX_BUFFER_BYTES);
     private final LinkId id;
     private final boolean atLearner;
+    private final Scheduler scheduler;
     private final Channel out;
+    private final Channel control;
+    private final ControlCopies copies;
+    private boolean offersControl;
+    private boolean hasControl;
     private @Nullable LinkEnd far;
     private boolean closed;
     private @Nullable LogTransfer transfer;
     private IncomingSnapshots.@Nullable Transfer incoming;
     private byte[] snapshotInFlight = {};
 
-    LinkEnd(ServerProcess owner, LinkId id, boolean atLearner, Channel out) {
+    LinkEnd(ServerProcess owner, LinkId id, boolean atLearner, Scheduler scheduler, NetworkPath path) {
         this.owner = owner;
         this.id = id;
         this.atLearner = atLearner;
-        this.out = out;
+        this.scheduler = scheduler;
+        out = new Channel(scheduler, path);
+        control = new Channel(scheduler, path);
+        copies = new ControlCopies(atLearner, JuteReader.MAX_BUFFER_BYTES, scheduler.nowNanos());
     }
 
     static void connect(LinkEnd one, LinkEnd other) {
@@ -72,6 +81,7 @@ final class LinkEnd {
         @Override
         public void onPartReceived() {
             far().reportProgress();
+            far().onRead(0);
         }
     }
 
@@ -110,6 +120,36 @@ final class LinkEnd {
         PeerCodec.write(message, writer);
         byte[] bytes = writer.toByteArray();
         out.send(bytes.length, () -> far().arrived(bytes));
+        copies.onBytesSent(bytes.length, scheduler.nowNanos());
+        if (message instanceof PeerMessage.UpToDate && offersControl) {
+            copies.onOffered();
+        } else if (ControlCopies.isControl(message)) {
+            copies.onSent(message, scheduler.nowNanos());
+            if (copies.hasUnsent()) {
+                scheduler.after(ControlCopies.DELAY_NANOS, this::sendCopies);
+            }
+        }
+    }
+
+    private void sendCopies() {
+        if (hasControl && !closed && copies.hasUnsent() && owner.canRunNow(this::sendCopies)) {
+            byte[] bytes = copies.takeUnsent();
+            control.send(bytes.length, () -> {
+                int _ = far().copies.read(bytes, 0, bytes.length);
+                far().deliverCopies();
+            });
+        }
+    }
+
+    private void onRead(int bytes) {
+        copies.onBytesRead(bytes, scheduler.nowNanos());
+        deliverCopies();
+    }
+
+    private void deliverCopies() {
+        if (!closed) {
+            copies.deliver(id, false, scheduler.nowNanos(), owner::postCopy);
+        }
     }
 
     private void arrived(byte[] bytes) {
@@ -117,12 +157,24 @@ final class LinkEnd {
             if (atLearner) {
                 var message = Objects.requireNonNull(packets.readFromLeader(bytes, at, bytes.length - at));
                 incoming = owner.connections().snapshots().onLeaderMessage(message);
-                owner.post(new Event.FromLeader(id, message));
+                if (message instanceof PeerMessage.UpToDate && far().offersControl) {
+                    copies.onOffered();
+                    hasControl = true;
+                    far().hasControl = true;
+                }
+                if (copies.takeOriginal(message)) {
+                    owner.post(new Event.FromLeader(id, message));
+                }
             } else {
                 var message = Objects.requireNonNull(packets.readFromLearner(bytes, at, bytes.length - at));
-                owner.post(new Event.FromLearner(id, message));
+                offersControl |=
+                        ControlCopies.isSupportedBy(message) && !owner.machine().isForeign();
+                if (copies.takeOriginal(message)) {
+                    owner.post(new Event.FromLearner(id, message));
+                }
             }
         }
+        onRead(bytes.length);
     }
 
     /// Streams txns from the log, as fast as the receiver reads them.
@@ -193,6 +245,7 @@ final class LinkEnd {
     /// Drops the owner's messages in flight, without notifying the other end.
     void breakOff() {
         out.breakOff();
+        control.breakOff();
     }
 
     private void end() {

@@ -90,6 +90,7 @@ final class ServerProcess {
 
     private Configurations configurations;
     private long frozenUntilNanos;
+    private long eventNanos;
     private boolean batchScheduled;
     private long wakeScheduledAtNanos = Long.MAX_VALUE;
     private boolean stopped;
@@ -283,6 +284,11 @@ final class ServerProcess {
         }
     }
 
+    void postCopy(Event event) {
+        world.count("control packet overtook data");
+        post(event);
+    }
+
     private void enqueue(Event event) {
         inbox.add(event);
         scheduleBatch(BATCH_NANOS + machine.random().nextLong(BATCH_NANOS));
@@ -299,6 +305,10 @@ final class ServerProcess {
     /// Pauses the process. Incoming events are queued.
     void freeze(long nanos) {
         frozenUntilNanos = Math.max(frozenUntilNanos, world.scheduler().nowNanos() + nanos);
+    }
+
+    void setEventNanos(long nanos) {
+        eventNanos = nanos;
     }
 
     void wake() {
@@ -349,6 +359,7 @@ final class ServerProcess {
             machine.diskState().onCaughtUp(machine, !zxid.equals(Zxid.ZERO));
         }
         execute(pending);
+        freeze(eventNanos * events.size());
         if (!stopped) {
             scheduleWake();
         }

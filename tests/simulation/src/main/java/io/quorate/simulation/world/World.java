@@ -198,7 +198,7 @@ public final class World implements ClientNetwork {
         Channel down = new Channel(scheduler, path(far, near));
         ConnectionId id = new ConnectionId(++lastConnection);
         ClientConnection wire =
-                new ClientConnection(machine(server), id, "10.0.0." + (client % 250), up, down, listener);
+                new ClientConnection(scheduler, machine(server), id, "10.0.0." + (client % 250), up, down, listener);
         wire.connect();
         return wire;
     }

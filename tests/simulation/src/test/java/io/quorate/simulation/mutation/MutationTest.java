@@ -22,7 +22,7 @@ final class MutationTest {
 
     @Test
     void everyMutationMatchesTheSourceAndIsListed() throws IOException {
-        assertThat(Mutation.all()).hasSizeGreaterThanOrEqualTo(297);
+        assertThat(Mutation.all()).hasSizeGreaterThanOrEqualTo(300);
         for (Mutation mutation : Mutation.all()) {
             mutation.mutate(search::source);
             assertThat(MutationTable.seedOf(mutation)).isPositive();

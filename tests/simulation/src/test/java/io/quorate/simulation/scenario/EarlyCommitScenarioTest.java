@@ -47,7 +47,7 @@ final class EarlyCommitScenarioTest {
 
     /// I-LEADER-READ: also if a later proposal has removed the znode again.
     @Test
-    void onlyTheLeadersReadsOfThatZnodeWait() {
+    void onlyTheLeadersReadsOfThatZnodeWaitAndOnlyOnce() {
         Scenario scenario = farApart(3, _ -> {});
         ScriptedClient writer = scenario.client(scenario.followers()[0]);
         ScriptedClient reader = scenario.client(scenario.leader());
@@ -66,6 +66,12 @@ final class EarlyCommitScenarioTest {
         scenario.clearRules();
         writer.create("/later");
         scenario.until("the read is answered", read::isAnswered);
+
+        loseAcks(scenario);
+        ScriptedClient.Pending next = writer.createAsync("/next");
+        scenario.pass(1);
+        assertThat(next.isAnswered()).as("a further early commit").isFalse();
+        assertThat(reader.exists("/next")).isFalse();
     }
 
     /// I-FIFO: the leader flushes both writes before it can answer the sync between them.

@@ -9,6 +9,7 @@ enum Column {
     DISCONNECTS("disconnects"),
     LOST_SESSIONS("lost sessions"),
     FAILED_REQUESTS("failed requests"),
+    ELECTIONS("elections"),
     LONGEST_WAIT("longest wait, s");
 
     private static final double TICK_SECONDS = 2;
@@ -29,12 +30,21 @@ enum Column {
             case DISCONNECTS -> result.disconnects();
             case LOST_SESSIONS -> result.lostSessions();
             case FAILED_REQUESTS -> result.failedRequests();
+            case ELECTIONS -> result.elections();
             case LONGEST_WAIT -> result.longestWaitSeconds();
         };
     }
 
     boolean isWorse(Result quorate, Result zooKeeper, Schedule schedule) {
+        if (schedule.overload() != null && this != TWO_OWNERS) {
+            return isWorseUnderLoad(figure(quorate), figure(zooKeeper));
+        }
         return figure(quorate) > (this == TWO_OWNERS ? 0 : figure(zooKeeper)) + tolerance(schedule);
+    }
+
+    /// Load may make an ensemble slow. Clients that it disconnects try again at random times, so those counts vary.
+    private boolean isWorseUnderLoad(double quorate, double zooKeeper) {
+        return this != LONGEST_WAIT && quorate > (this == ELECTIONS ? zooKeeper : 1.25 * zooKeeper + 1);
     }
 
     /// By how much chance can make two runs of one system differ. A fault hits one server, so a count can differ by
@@ -42,7 +52,7 @@ enum Column {
     double tolerance(Schedule schedule) {
         int writers = Client.countAtOneServer(client -> client.writes() && schedule.canDisconnect(client));
         return switch (this) {
-            case TWO_OWNERS -> 0;
+            case TWO_OWNERS, ELECTIONS -> 0;
             // Sessions expire at ticks, and followers report their sessions twice per tick.
             case DEAD_LOCK -> 1.5 * TICK_SECONDS;
             // The two ensembles elect different leaders, so a later fault can hit a moved client in only one of them.
@@ -63,7 +73,7 @@ enum Column {
         return switch (this) {
             case DEAD_LOCK -> (result.deadLocksAreFree() ? "" : "> ") + Math.round(value);
             case TWO_OWNERS, LONGEST_WAIT -> value == 0 ? "0" : String.format(Locale.ROOT, "%.1f", value);
-            case DISCONNECTS, LOST_SESSIONS, FAILED_REQUESTS -> Long.toString(Math.round(value));
+            case DISCONNECTS, LOST_SESSIONS, FAILED_REQUESTS, ELECTIONS -> Long.toString(Math.round(value));
         };
     }
 }

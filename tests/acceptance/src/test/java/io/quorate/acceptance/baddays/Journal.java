@@ -22,6 +22,8 @@ final class Journal {
         WRITING,
         FAILED,
         WRITTEN,
+        /// A new epoch has begun at some time before.
+        ELECTED,
         /// A line for the reader of the timeline.
         NOTE
     }
@@ -91,6 +93,7 @@ final class Journal {
         private int disconnects;
         private int lostSessions;
         private int failedRequests;
+        private int elections;
 
         Replay(long startNanos) {
             this.startNanos = startNanos;
@@ -119,6 +122,7 @@ final class Journal {
                 case WRITING -> waitingSinceByClient.put(client, nowNanos);
                 case FAILED -> failedRequests += count;
                 case WRITTEN -> waitingSinceByClient.remove(client);
+                case ELECTED -> elections++;
                 case NOTE -> {}
             }
         }
@@ -161,7 +165,8 @@ final class Journal {
                     disconnects,
                     lostSessions,
                     failedRequests,
-                    longestWaitNanos / 1e9);
+                    longestWaitNanos / 1e9,
+                    elections);
         }
     }
 }

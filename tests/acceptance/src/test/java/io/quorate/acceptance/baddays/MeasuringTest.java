@@ -7,7 +7,6 @@ import io.quorate.acceptance.harness.Flavor;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// The figures and the verdict of the comparison, from journals with known contents.
@@ -24,7 +23,7 @@ final class MeasuringTest {
         at(11, "first", Kind.LOST);
         at(12, "first", Kind.CONNECTED);
 
-        assertThat(result()).isEqualTo(new Result(3, 0, true, 1, 1, 0, 0));
+        assertThat(result()).isEqualTo(new Result(3, 0, true, 1, 1, 0, 0, 0));
     }
 
     @Test
@@ -43,10 +42,10 @@ final class MeasuringTest {
         at(-1, "first", Kind.WRITING);
         at(0, "first", Kind.DIED);
         at(1, "first", Kind.SUSPENDED);
-        assertThat(result()).isEqualTo(new Result(0, 30, false, 0, 0, 0, 0));
+        assertThat(result()).isEqualTo(new Result(0, 30, false, 0, 0, 0, 0, 0));
 
         at(21, "next", Kind.ACQUIRED);
-        assertThat(result()).isEqualTo(new Result(0, 21, true, 0, 0, 0, 0));
+        assertThat(result()).isEqualTo(new Result(0, 21, true, 0, 0, 0, 0, 0));
     }
 
     @Test
@@ -55,7 +54,7 @@ final class MeasuringTest {
         at(1, "writer", Kind.WRITING);
         at(3, "writer", Kind.FAILED);
         at(5, "writer", Kind.WRITTEN);
-        assertThat(result()).isEqualTo(new Result(0, 0, true, 0, 0, 1, 4));
+        assertThat(result()).isEqualTo(new Result(0, 0, true, 0, 0, 1, 4, 0));
 
         at(20, "writer", Kind.WRITING);
         assertThat(result().longestWaitSeconds()).isEqualTo(10);
@@ -63,12 +62,12 @@ final class MeasuringTest {
 
     @Test
     void onlyWhatExceedsTheToleranceIsWorse() {
-        var zooKeeper = new Result(5, 21, true, 4, 0, 0, 4);
-        Row within = row(new Result(0, 24, true, 4, 0, 0, 5.5), zooKeeper);
-        Row beyond = row(new Result(1, 60, false, 5, 1, 1, 5.6), zooKeeper);
+        var zooKeeper = new Result(5, 21, true, 4, 0, 0, 4, 0);
+        Row within = row(new Result(0, 24, true, 4, 0, 0, 5.5, 0), zooKeeper);
+        Row beyond = row(new Result(1, 60, false, 5, 1, 1, 5.6, 0), zooKeeper);
 
         assertThat(within.line()).isEqualTo("| no fault | 0 / 5.0 | 24 / 21 | 4 / 4 | 0 / 0 | 0 / 0 | 5.5 / 4.0 |\n");
-        assertThat(beyond.worse()).containsExactly(Column.values());
+        assertThat(beyond.worse()).isEqualTo(QUIET.columns());
         assertThat(beyond.line()).contains("**> 60 / 21**");
     }
 
@@ -85,7 +84,7 @@ final class MeasuringTest {
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-        return Stream.of(Column.values())
+        return schedule.columns().stream()
                 .mapToDouble(column -> column.tolerance(schedule))
                 .toArray();
     }

@@ -12,4 +12,5 @@ record Result(
         int disconnects,
         int lostSessions,
         int failedRequests,
-        double longestWaitSeconds) {}
+        double longestWaitSeconds,
+        int elections) {}

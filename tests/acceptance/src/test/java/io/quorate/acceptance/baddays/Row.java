@@ -17,14 +17,14 @@ record Row(Schedule schedule, Map<Flavor, Result> results) {
         if (quorate == null || zooKeeper == null) {
             return List.of();
         }
-        return Stream.of(Column.values())
+        return schedule.columns().stream()
                 .filter(column -> column.isWorse(quorate, zooKeeper, schedule))
                 .toList();
     }
 
     /// A line of a Markdown table. Figures in which Quorate is worse are bold.
     String line() {
-        return line(schedule.description(), Stream.of(Column.values()).map(this::cell));
+        return line(schedule.description(), schedule.columns().stream().map(this::cell));
     }
 
     private String cell(Column column) {
@@ -36,9 +36,10 @@ record Row(Schedule schedule, Map<Flavor, Result> results) {
     }
 
     static String table(Collection<Row> rows) {
+        List<Column> columns = rows.iterator().next().schedule.columns();
         return "Each cell is Quorate / ZooKeeper.\n\n"
-                + line("faults", Stream.of(Column.values()).map(column -> column.title))
-                + line("---", Stream.of(Column.values()).map(_ -> "---"))
+                + line("faults", columns.stream().map(column -> column.title))
+                + line("---", columns.stream().map(_ -> "---"))
                 + rows.stream().map(Row::line).collect(joining())
                 + "\nIn bold cells, Quorate is worse by more than the tolerance; see docs/failover.md.\n";
     }

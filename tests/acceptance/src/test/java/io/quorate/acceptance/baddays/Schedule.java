@@ -17,17 +17,40 @@ import io.quorate.acceptance.harness.Fault;
 import io.quorate.harness.Mode;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Faults that follow each other, one at a time.
 ///
 /// @param name selects the schedule, and names its files
-record Schedule(String name, List<Incident> incidents) {
+/// @param overload runs instead of faults on a busy day
+record Schedule(
+        String name, List<Incident> incidents, @Nullable Overload overload) {
     private static final int FAULTS_PER_DRAWN_SCHEDULE = 3;
 
     /// Longer than `syncLimit`, so that ZooKeeper reacts, too.
     private static final int LONG_MILLIS = 14_000;
+
+    Schedule(String name, List<Incident> incidents) {
+        this(name, incidents, null);
+    }
+
+    static List<Schedule> busyDays() {
+        return Stream.of(Overload.values())
+                .map(overload ->
+                        new Schedule(overload.name().toLowerCase(Locale.ROOT).replace('_', '-'), List.of(), overload))
+                .toList();
+    }
+
+    List<Column> columns() {
+        return overload == null
+                ? List.copyOf(EnumSet.complementOf(EnumSet.of(Column.ELECTIONS)))
+                : List.copyOf(EnumSet.complementOf(EnumSet.of(Column.DEAD_LOCK)));
+    }
 
     /// The fixed schedules, and those of the seed.
     static List<Schedule> all(long seed) {
@@ -98,7 +121,7 @@ record Schedule(String name, List<Incident> incidents) {
 
     String description() {
         if (incidents.isEmpty()) {
-            return "no fault";
+            return overload == null ? "no fault" : overload.description;
         }
         Incident first = incidents.getFirst();
         if (incidents.size() > 1 && incidents.stream().allMatch(first::equals)) {

@@ -18,9 +18,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
+import java.util.stream.LongStream;
 
 /// One schedule against one system. Call {@link #startServers}, {@link #startClients} and {@link #run}, in this order.
 final class Trial implements AutoCloseable {
@@ -42,6 +43,7 @@ final class Trial implements AutoCloseable {
 
     final Schedule schedule;
     final Flavor flavor;
+    private final Stress stress;
     private final Ensemble ensemble;
     private final Journal journal = new Journal();
     private final CuratorClients curator = new CuratorClients(journal);
@@ -52,11 +54,16 @@ final class Trial implements AutoCloseable {
 
     private final List<String> dying = new ArrayList<>();
 
+    private Overload.Load load = () -> {};
+
     Trial(Testbed testbed, Schedule schedule, Flavor flavor) {
         this.schedule = schedule;
         this.flavor = flavor;
-        ensemble = testbed.proxiedEnsemble(new Ensemble.Plan(Collections.nCopies(3, flavor)), SHIPPED)
-                .asProcesses();
+        Ensemble.Plan plan = schedule.overload() == Overload.OBSERVER_LINK
+                ? new Ensemble.Plan(Collections.nCopies(4, flavor), 4, Set.of(4))
+                : new Ensemble.Plan(Collections.nCopies(3, flavor));
+        ensemble = testbed.proxiedEnsemble(plan, SHIPPED).asProcesses();
+        stress = new Stress(ensemble, journal);
         kazoo = testbed.closing(new KazooClients(testbed.directory(), journal));
     }
 
@@ -73,14 +80,18 @@ final class Trial implements AutoCloseable {
         ensemble.member(1).start();
         ensemble.member(3).start();
         ensemble.awaitServing();
-        ensemble.member(2).start();
+        ensemble.members().stream().filter(member -> !member.alive()).forEach(Member::start);
         ensemble.awaitServing();
     }
 
     void startClients() throws Exception {
         Member leader = ensemble.leader();
-        List<Member> servers = Stream.concat(ensemble.allExcept(leader).stream(), Stream.of(leader))
-                .toList();
+        List<Member> others = ensemble.allExcept(leader);
+        // An observer takes the place of the second follower.
+        List<Member> servers = List.of(others.getFirst(), others.getLast(), leader);
+        if (schedule.overload() != null) {
+            load = schedule.overload().prepare(stress, servers);
+        }
         for (Client client : Client.of("curator")) {
             curator.start(client, hostsFor(client, servers));
         }
@@ -101,13 +112,14 @@ final class Trial implements AutoCloseable {
     }
 
     /// @param timeline the file for what has happened when
-    Result run(Path timeline) throws IOException, InterruptedException {
+    Result run(Path timeline) throws Exception {
         Thread.sleep(WARM_UP);
-        for (Member member : ensemble.members()) {
+        for (Member member : ensemble.running()) {
             long sessions =
                     member.ask("cons").lines().filter(it -> it.contains("sid=")).count();
             note(member + " is " + member.mode().map(Enum::name).orElse("not serving") + ", sessions: " + sessions);
         }
+        long epoch = newestEpoch();
         long startNanos = System.nanoTime();
         dying.forEach(name -> journal.add(name, Kind.DIED, ""));
         lifelines.forEach(TcpProxy::disconnect);
@@ -115,7 +127,9 @@ final class Trial implements AutoCloseable {
             Thread.sleep(incident.afterMillis());
             inject(incident);
         }
+        load.run();
         Thread.sleep(AFTERMATH);
+        LongStream.range(epoch, newestEpoch()).forEach(_ -> journal.add("-", Kind.ELECTED, ""));
         while (true) {
             long endNanos = System.nanoTime();
             kazoo.collect();
@@ -127,6 +141,18 @@ final class Trial implements AutoCloseable {
             }
             Thread.sleep(POLL);
         }
+    }
+
+    /// Every quorum has a server besides 2, which may be empty.
+    private long newestEpoch() throws IOException {
+        long newest = 0;
+        for (Member member : ensemble.allExcept(ensemble.member(2))) {
+            newest = Math.max(
+                    newest,
+                    Long.parseLong(Files.readAllLines(member.versionTwo().resolve("currentEpoch"))
+                            .getFirst()));
+        }
+        return newest;
     }
 
     /// Returns when the fault is over.
@@ -151,10 +177,11 @@ final class Trial implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         kazoo.close();
         curator.close();
         lifelines.forEach(TcpProxy::close);
+        stress.close();
         ensemble.close();
     }
 }

@@ -199,7 +199,7 @@ public final class Member {
         this.disk = disk;
     }
 
-    HangingDisk disk() {
+    public HangingDisk disk() {
         return Objects.requireNonNull(disk, "create a HangingDisk for the server before its start");
     }
 

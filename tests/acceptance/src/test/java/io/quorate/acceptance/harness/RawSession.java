@@ -28,9 +28,18 @@ public final class RawSession implements AutoCloseable {
     private int xid;
 
     public RawSession(Member member, int timeoutMillis) throws IOException {
+        this(member, timeoutMillis, 0, new byte[16]);
+    }
+
+    private RawSession(Member member, int timeoutMillis, long id, byte[] password) throws IOException {
         socket = new FrameSocket(member.clientPort(), REPLY_TIMEOUT_MILLIS);
-        send(out -> new ConnectRequest(0, 0, timeoutMillis, 0, new byte[16], false).serialize(out, ""));
+        send(out -> new ConnectRequest(0, 0, timeoutMillis, id, password, false).serialize(out, ""));
         handshake.deserialize(receive(), "");
+    }
+
+    /// The result has the timeout 0 if the session has expired.
+    public RawSession resumeAt(Member member) throws IOException {
+        return new RawSession(member, timeoutMillis(), id(), handshake.getPasswd());
     }
 
     public int timeoutMillis() {

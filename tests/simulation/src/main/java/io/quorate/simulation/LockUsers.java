@@ -8,6 +8,7 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.replica.NewSessions;
 import io.quorate.replica.Status;
 import io.quorate.simulation.client.LockClient;
+import io.quorate.simulation.plan.ActionType;
 import io.quorate.simulation.plan.BadDays;
 import io.quorate.simulation.plan.Plan;
 import io.quorate.simulation.report.Guarantee;
@@ -40,6 +41,9 @@ final class LockUsers implements LockClient.Observer {
     private final boolean isBadDay;
     private final boolean isMild;
     private final boolean isBusy;
+    /// A pause can delay the end of a backlog so long that the server renews the session to send the replies.
+    private final boolean mayRenewForBacklog;
+
     private final List<LockClient> clients = new ArrayList<>();
 
     /// Until when the client of each session may assume that it is connected.
@@ -57,7 +61,8 @@ final class LockUsers implements LockClient.Observer {
         world = checked.world();
         isBadDay = BadDays.isBadDay(plan);
         isMild = BadDays.isMild(plan);
-        isBusy = BadDays.isBusy(plan);
+        isBusy = BadDays.has(plan, ActionType.IMPORT);
+        mayRenewForBacklog = BadDays.has(plan, ActionType.LIMIT) && BadDays.has(plan, ActionType.FREEZE);
     }
 
     /// ZooKeeper's servers, and servers with ZooKeeper's failover, do not confirm sessions.
@@ -135,7 +140,8 @@ final class LockUsers implements LockClient.Observer {
     public void onDeath(SessionId session, int timeoutMillis) {
         if (trustedUntilMillis.containsKey(session)) {
             long onceMillis = (long) timeoutMillis + world.setting().tickMillis();
-            deadSessions.put(session, isMild ? onceMillis * 9 / 8 : onceMillis * 5 / 2);
+            long millis = isMild ? onceMillis * 9 / 8 : onceMillis * 5 / 2;
+            deadSessions.put(session, millis + (mayRenewForBacklog ? timeoutMillis : 0));
         }
     }
 

@@ -38,8 +38,8 @@ public final class BadDays {
                 });
     }
 
-    public static boolean isBusy(Plan plan) {
-        return plan.actions().stream().anyMatch(action -> action.actionType() == ActionType.IMPORT);
+    public static boolean has(Plan plan, ActionType type) {
+        return plan.actions().stream().anyMatch(action -> action.actionType() == type);
     }
 
     private static boolean isRepairedSoon(Plan plan, long fromMillis) {

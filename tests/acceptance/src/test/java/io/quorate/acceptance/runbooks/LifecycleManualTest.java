@@ -28,7 +28,8 @@ final class LifecycleManualTest extends OnTestbed {
 
     /// @param listed how many of the servers are in each `zoo.cfg`
     private void install(int servers, int listed) throws IOException {
-        ensemble = testbed.ensemble(servers, Flavor.QUORATE, Map.of("preAllocSize", "64", "admin.enableServer", "true"));
+        ensemble =
+                testbed.ensemble(servers, Flavor.QUORATE, Map.of("preAllocSize", "64", "admin.enableServer", "true"));
         machines = testbed.closing(new Machines(ensemble));
         first = ensemble.member(1);
         for (Member member : ensemble.members()) {

@@ -31,7 +31,7 @@ final class ThinLinkTest extends OnTestbed {
         for (Member member : ensemble.members()) {
             member.setDirectories(member.dataDirectory(), member.directory().resolve("txns"));
         }
-        ensemble.allExcept(leader).forEach(follower -> ensemble.proxies().throttle(leader, follower, 200_000));
+        ensemble.allExcept(leader).forEach(follower -> ensemble.proxies().throttle(leader, follower, 120_000));
         ensemble.startLedBy(3);
         List<StockClient> holders = new ArrayList<>();
         for (Member member : ensemble.members()) {

@@ -24,6 +24,7 @@ import java.util.Properties;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import java.util.stream.Stream;
+import org.apache.zookeeper.KeeperException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -73,6 +74,12 @@ final class DamageTest {
             victim.stop();
         } while (floods < MAX_FLOODS && !hasEnoughFiles(files));
         writer = testbed.connect(ensemble.leader());
+        // Otherwise the expiry of its session could change the tree while it is compared.
+        try {
+            writer.zk().delete("/ephemeral", -1);
+        } catch (KeeperException.NoNodeException _) {
+            // That session has already expired.
+        }
         intact = new DataFiles(testbed.directory().resolve("whole"));
         victim.data().copyTo(intact.directory());
         assertThat(hasEnoughFiles(intact))

@@ -14,8 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// Locks, elections and a service registry on ZooKeeper or Quorate. Their znodes are those of Apache Curator, so
-/// applications of both kinds exclude and see each other.
+/// Locks, elections, a service registry and plain znodes on ZooKeeper or Quorate. The znodes of the recipes are those
+/// of Apache Curator, so applications of both kinds exclude and see each other.
 ///
 /// ```java
 /// try (Coordinator c = Coordinator.connect("zk1:2181,zk2:2181/app");
@@ -94,6 +94,11 @@ public final class Coordinator implements AutoCloseable {
         return new Registry(calls, calls.outward(path));
     }
 
+    /// Reads and writes that need no lease.
+    public Znodes znodes() {
+        return new Znodes(calls);
+    }
+
     /// Follows the data of one znode; the value is empty while there is no such znode. Needs
     /// ZooKeeper 3.6 or later.
     ///
@@ -106,7 +111,7 @@ public final class Coordinator implements AutoCloseable {
     /// Follows a znode and all below it, by their paths; the map is empty while there is no such
     /// znode. Needs ZooKeeper 3.6 or later.
     ///
-    /// The changes of a multi appear together, unless the subtree changes constantly. Znodes below
+    /// The changes of a multi appear together, unless the view is stale. Znodes below
     /// `path` that may not be read are left out. The view is stale while the subtree has more than
     /// 100,000 znodes or 64 MiB.
     ///
@@ -132,7 +137,13 @@ public final class Coordinator implements AutoCloseable {
     /// calls are made on another thread, one at a time. A slow listener skips changes, but always
     /// gets the last one.
     public void onStatusChange(Consumer<? super ConnectionStatus> listener) {
-        calls.runner.status.published.subscribe(calls.callbacks, Objects.requireNonNull(listener, "listener"));
+        Objects.requireNonNull(listener, "listener");
+        calls.runner.status.published.subscribe(calls.callbacks, listener, (last, now) -> listener.accept(now));
+    }
+
+    /// Removes a listener of {@link #onStatusChange}, as {@link View#removeListener} does.
+    public boolean removeListener(Consumer<?> listener) {
+        return calls.runner.status.published.unsubscribe(listener);
     }
 
     /// The id of the current session, for logs and for the faults of the test kit. It is 0 while a new session is
@@ -181,6 +192,7 @@ public final class Coordinator implements AutoCloseable {
         private List<Acl> acl = Acl.OPEN;
         private long connectTimeoutMillis;
         private boolean logging = true;
+        private boolean waitsForFirstConnection = true;
 
         private Builder(ClientSettings settings) {
             this.settings = settings;
@@ -224,12 +236,20 @@ public final class Coordinator implements AutoCloseable {
             return this;
         }
 
+        /// With false, an application can {@link #start} without servers. If none has accepted the coordinator within
+        /// its first two seconds, new views and registrations return at once until one does. Such a view is
+        /// empty and stale. Both catch up in the background.
+        public Builder waitForFirstConnection(boolean waits) {
+            waitsForFirstConnection = waits;
+            return this;
+        }
+
         /// Returns at once, and connects in the background for as long as it takes. Until then,
         /// calls wait as in any outage, and {@link Coordinator#status} says why.
         public Coordinator start() {
             RecipeRunner runner = new RecipeRunner(settings, credentials, acl, new CoordinatorLog(logging));
             runner.start();
-            return new Coordinator(new RecipeCalls(runner, settings));
+            return new Coordinator(new RecipeCalls(runner, settings, waitsForFirstConnection));
         }
 
         /// Waits for the first session.

@@ -56,7 +56,12 @@ public final class Election {
     ///
     /// @throws RequestException if no server answers within the request timeout
     public View<Optional<String>> observe() throws InterruptedException {
-        return View.open(calls, path, Mirror.Scope.CHILDREN, Election::candidate, Election::leader);
+        return View.open(
+                calls,
+                path,
+                Mirror.Scope.CHILDREN,
+                (name, data, version) -> candidate(name, data),
+                found -> leader(ZnodeList.of(found)));
     }
 
     private static @Nullable Candidate candidate(String name, byte @Nullable [] data) {

@@ -26,7 +26,7 @@ public final class Lease implements AutoCloseable {
     }
 
     private final RecipeCalls calls;
-    private final Contender contender;
+    final Contender contender;
 
     Lease(RecipeCalls calls, Contender contender) {
         this.calls = calls;

@@ -30,11 +30,26 @@ public final class Lock {
     private final boolean visibleToKazoo;
     private final int permits;
 
+    /// The write lock that the caller holds, if this is the read lock beside it.
+    private final @Nullable Contender writer;
+
     Lock(RecipeCalls calls, String path, LockKind kind) {
         this(calls, path, kind, null, false, 1);
     }
 
     Lock(RecipeCalls calls, String path, LockKind kind, @Nullable String owner, boolean visibleToKazoo, int permits) {
+        this(calls, path, kind, owner, visibleToKazoo, permits, null);
+    }
+
+    private Lock(
+            RecipeCalls calls,
+            String path,
+            LockKind kind,
+            @Nullable String owner,
+            boolean visibleToKazoo,
+            int permits,
+            @Nullable Contender writer) {
+        this.writer = writer;
         this.calls = calls;
         this.path = path;
         this.kind = kind;
@@ -69,6 +84,10 @@ public final class Lock {
         return new ThreadLock(calls, this, calls.inward(path), kind);
     }
 
+    Lock beside(Lease writing) {
+        return new Lock(calls, path, kind, owner, visibleToKazoo, permits, writing.contender);
+    }
+
     /// Waits for the lock without a limit, also through outages and the end of sessions.
     public Lease acquire() throws InterruptedException {
         try {
@@ -79,6 +98,8 @@ public final class Lock {
     }
 
     /// Waits for the lock. With a timeout of zero it waits only for the servers, as {@link #tryAcquire} does.
+    /// A free lock is taken even if the timeout is shorter than a request: a connected server gets up to two more
+    /// seconds to answer.
     ///
     /// @throws TimeoutException if another has the lock, or no server answers, for this long. Without a
     ///     connection, its cause is a {@link RequestException}.
@@ -95,7 +116,9 @@ public final class Lock {
     private Lease acquire(long nanos) throws InterruptedException, TimeoutException {
         RecipeCalls.checkInterrupt();
         Contender contender = contend(true);
-        calls.await(contender.result(), contender::cancel, nanos);
+        if (!calls.awaitLock(contender, nanos)) {
+            throw new TimeoutException();
+        }
         return new Lease(calls, contender);
     }
 
@@ -151,7 +174,8 @@ public final class Lock {
 
     private Contender contend(boolean waits) {
         LockSpec spec = new LockSpec(path, kind, owner == null ? ThisProcess.NAME : owner, visibleToKazoo, permits);
-        return calls.runner.call(recipes -> recipes.contend(spec, waits));
+        return calls.runner.call(
+                recipes -> writer == null ? recipes.contend(spec, waits) : recipes.downgrade(writer, spec));
     }
 
     /// A class of its own, so that the host name is looked up only if it is needed.

@@ -27,8 +27,11 @@ final class RecipeCalls {
 
     private final Chroot chroot;
     private final int requestTimeoutMillis;
+    private final boolean waitsForFirstConnection;
+    private final long startNanos = System.nanoTime();
 
-    RecipeCalls(RecipeRunner runner, ClientSettings settings) {
+    RecipeCalls(RecipeRunner runner, ClientSettings settings, boolean waitsForFirstConnection) {
+        this.waitsForFirstConnection = waitsForFirstConnection;
         this.runner = runner;
         this.chroot = settings.servers().chroot();
         this.requestTimeoutMillis = settings.requestTimeoutMillis();
@@ -58,8 +61,12 @@ final class RecipeCalls {
 
     /// Waits for at most the request timeout. Without a result, the recipe is cancelled.
     <T> T await(Recipe<T> recipe, String path) throws InterruptedException {
+        return await(recipe, path, requestTimeoutNanos());
+    }
+
+    <T> T await(Recipe<T> recipe, String path, long nanos) throws InterruptedException {
         try {
-            return await(recipe.result(), recipe::cancel, TimeUnit.MILLISECONDS.toNanos(requestTimeoutMillis));
+            return await(recipe.result(), recipe::cancel, nanos);
         } catch (TimeoutException ignored) {
             throw runner.session().timedOut(chroot.inward(path));
         }
@@ -92,7 +99,7 @@ final class RecipeCalls {
                         String detail = runner.session().servers.withUnanswered("no answer for " + millis + " ms");
                         throw RequestException.of(Failure.REQUEST_TIMEOUT, inward(path), detail);
                     }
-                    if (System.nanoTime() - beginNanos >= TimeUnit.MILLISECONDS.toNanos(requestTimeoutMillis)) {
+                    if (System.nanoTime() - beginNanos >= requestTimeoutNanos()) {
                         throw runner.session().timedOut(inward(path));
                     }
                 }
@@ -103,6 +110,50 @@ final class RecipeCalls {
         } catch (ExecutionException e) {
             throw translated(e.getCause());
         }
+    }
+
+    /// Waits for other contenders for `nanos`. The servers get more time, or a short timeout would miss a free lock.
+    boolean awaitLock(Contender contender, long nanos) throws InterruptedException, TimeoutException {
+        if (!isDoneWithin(contender.result(), contender::cancel, nanos)) {
+            runner.run(contender::stopWaiting);
+            long leftMillis = runner.session().state().isConnected() ? OUTAGE_MILLIS - unansweredMillis() : 0;
+            return await(contender.result(), contender::cancel, TimeUnit.MILLISECONDS.toNanos(leftMillis));
+        }
+        return await(contender.result(), contender::cancel, 0);
+    }
+
+    /// Waits for a view or a registration, unless the application wants to start without servers and none answers.
+    void awaitOrDetach(Recipe<?> recipe, String path) throws InterruptedException {
+        long checkNanos = TimeUnit.MILLISECONDS.toNanos(OUTAGE_CHECK_MILLIS);
+        while (!waitsForFirstConnection
+                && !runner.wasEverAccepted()
+                && !recipe.result().isDone()) {
+            if (System.nanoTime() - startNanos >= TimeUnit.MILLISECONDS.toNanos(OUTAGE_MILLIS)) {
+                runner.run(recipe::detach);
+                if (!recipe.result().isDone()) {
+                    return;
+                }
+            }
+            isDoneWithin(recipe.result(), recipe::cancel, checkNanos);
+        }
+        await(recipe, path);
+    }
+
+    /// Only an interrupt cancels the recipe.
+    boolean isDoneWithin(CompletableFuture<?> result, Runnable cancel, long nanos) throws InterruptedException {
+        try {
+            result.get(nanos, TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            runner.run(cancel);
+            throw e;
+        } catch (TimeoutException | ExecutionException ignored) {
+            // The caller reads the result.
+        }
+        return result.isDone();
+    }
+
+    long requestTimeoutNanos() {
+        return TimeUnit.MILLISECONDS.toNanos(requestTimeoutMillis);
     }
 
     private long unansweredMillis() {

@@ -53,6 +53,7 @@ final class RecipeRunner implements Environment, Session.Listener {
     private @Nullable Session session;
     private @Nullable Session unflushed;
     private boolean accepted;
+    private boolean everAccepted;
     private boolean loginRequired;
     private int failedSessions;
     private boolean closed;
@@ -87,6 +88,10 @@ final class RecipeRunner implements Environment, Session.Listener {
         } catch (ExecutionException ignored) {
             Client.await(firstAnswer);
         }
+    }
+
+    boolean wasEverAccepted() {
+        return call(ignored -> everAccepted);
     }
 
     /// The current session, or the last one between two sessions.
@@ -166,7 +171,7 @@ final class RecipeRunner implements Environment, Session.Listener {
     @Override
     public void onNotification(ServerMessage.Notification event) {
         if (event.type() != EventType.CHILDREN_CHANGED) {
-            react(() -> recipes.onEvent(event.type(), event.path()));
+            react(() -> recipes.onEvent(event.type(), event.path(), event.zxid().value()));
         }
     }
 
@@ -194,6 +199,7 @@ final class RecipeRunner implements Environment, Session.Listener {
         send(new Request.Watchable(OpCode.EXISTS, "/", false), reply -> {
             if (!accepted && reply.code() != Reply.CONNECTION_LOSS && reply.code() != Failure.SESSION_EXPIRED.code()) {
                 accepted = true;
+                everAccepted = true;
                 failedSessions = 0;
                 status.onAccepted(current);
                 firstAnswer.complete(null);

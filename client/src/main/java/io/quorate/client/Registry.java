@@ -27,7 +27,7 @@ public final class Registry {
         String znode = child(child(path, service), instance.id());
         byte[] json = InstanceJson.write(service, instance, System.currentTimeMillis());
         Presence presence = calls.start(recipes -> recipes.register(znode, json));
-        calls.await(presence, znode);
+        calls.awaitOrDetach(presence, znode);
         return new Registration(calls, presence);
     }
 
@@ -43,7 +43,11 @@ public final class Registry {
     /// @throws RequestException if no server answers within the request timeout
     public View<List<ServiceInstance>> watch(String service) throws InterruptedException {
         return View.open(
-                calls, child(path, service), Mirror.Scope.INSTANCES, InstanceJson::read, instances -> instances);
+                calls,
+                child(path, service),
+                Mirror.Scope.INSTANCES,
+                (id, json, version) -> InstanceJson.read(id, json),
+                ZnodeList::of);
     }
 
     private static String child(String parent, String name) {

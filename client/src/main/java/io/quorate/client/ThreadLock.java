@@ -8,7 +8,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
 
 /// A {@link Lock} for code that expects Java's interface. It belongs to a thread, and is reentrant: also through
-/// other objects of the same coordinator for the same lock, but not between the sides of a {@link ReadWriteLock}.
+/// other objects of the same coordinator for the same lock. It has no conditions, and `tryLock` overtakes no waiter.
+///
+/// A thread that holds the exclusive side of a {@link ReadWriteLock} can also lock the shared side, and keep only that.
+/// The other way round it would wait for itself: `lock` and `lockInterruptibly` throw an
+/// `IllegalMonitorStateException`, and `tryLock` returns false.
 ///
 /// Unlike a lock within a process, it can be lost. Locking it again then throws a {@link LeaseLostException}, and so
 /// does the last {@link #unlock}. Use the {@link #lease} to learn of a loss in time, and to guard writes.
@@ -32,7 +36,8 @@ public final class ThreadLock implements java.util.concurrent.locks.Lock {
     @Override
     public void lock() {
         if (!reenter()) {
-            enter(lock.acquireUninterruptibly());
+            rejectUpgrade();
+            enter(forThisThread().acquireUninterruptibly());
         }
     }
 
@@ -40,7 +45,8 @@ public final class ThreadLock implements java.util.concurrent.locks.Lock {
     public void lockInterruptibly() throws InterruptedException {
         RecipeCalls.checkInterrupt();
         if (!reenter()) {
-            enter(lock.acquire());
+            rejectUpgrade();
+            enter(forThisThread().acquire());
         }
     }
 
@@ -73,7 +79,7 @@ public final class ThreadLock implements java.util.concurrent.locks.Lock {
             return tryOnce();
         }
         try {
-            enter(lock.acquire(Duration.ofNanos(unit.toNanos(time))));
+            enter(forThisThread().acquire(Duration.ofNanos(unit.toNanos(time))));
             return true;
         } catch (TimeoutException ignored) {
             return false;
@@ -86,10 +92,10 @@ public final class ThreadLock implements java.util.concurrent.locks.Lock {
     public void unlock() {
         Hold hold = hold();
         if (hold.count() > 1) {
-            calls.holds.put(key(), new Hold(hold.lease(), hold.count() - 1));
+            calls.holds.put(key(kind), new Hold(hold.lease(), hold.count() - 1));
             return;
         }
-        calls.holds.remove(key());
+        calls.holds.remove(key(kind));
         hold.lease().close();
         if (hold.lease().loss().isPresent()) {
             throw new LeaseLostException(path + " was lost before it was unlocked");
@@ -111,7 +117,7 @@ public final class ThreadLock implements java.util.concurrent.locks.Lock {
 
     private boolean tryOnce() throws InterruptedException {
         try {
-            Optional<Lease> lease = lock.tryAcquire();
+            Optional<Lease> lease = forThisThread().tryAcquire();
             lease.ifPresent(this::enter);
             return lease.isPresent();
         } catch (RequestException e) {
@@ -122,31 +128,44 @@ public final class ThreadLock implements java.util.concurrent.locks.Lock {
         }
     }
 
+    private Lock forThisThread() {
+        Hold writing = kind == LockKind.READ ? calls.holds.get(key(LockKind.WRITE)) : null;
+        return writing == null ? lock : lock.beside(writing.lease());
+    }
+
+    private void rejectUpgrade() {
+        Hold reading = kind == LockKind.WRITE ? calls.holds.get(key(LockKind.READ)) : null;
+        if (reading != null && reading.lease().isValid()) {
+            throw new IllegalMonitorStateException(
+                    "this thread holds the shared lock of " + path + "; unlock it before you take the exclusive one");
+        }
+    }
+
     private void enter(Lease lease) {
-        calls.holds.put(key(), new Hold(lease, 1));
+        calls.holds.put(key(kind), new Hold(lease, 1));
     }
 
     private boolean reenter() {
-        Hold hold = calls.holds.get(key());
+        Hold hold = calls.holds.get(key(kind));
         if (hold == null) {
             return false;
         }
         if (!hold.lease().isValid()) {
             throw new LeaseLostException(path + " was lost; unlock it before you lock it again");
         }
-        calls.holds.put(key(), new Hold(hold.lease(), hold.count() + 1));
+        calls.holds.put(key(kind), new Hold(hold.lease(), hold.count() + 1));
         return true;
     }
 
     private Hold hold() {
-        Hold hold = calls.holds.get(key());
+        Hold hold = calls.holds.get(key(kind));
         if (hold == null) {
             throw new IllegalMonitorStateException("this thread has not locked " + path);
         }
         return hold;
     }
 
-    private Key key() {
-        return new Key(Thread.currentThread(), path, kind);
+    private Key key(LockKind side) {
+        return new Key(Thread.currentThread(), path, side);
     }
 }

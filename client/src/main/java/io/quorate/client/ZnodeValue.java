@@ -4,28 +4,37 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// The data of a znode in a {@link View}. It is immutable, and equal to any other with the same
-/// bytes. A znode without data has no bytes.
+/// The data of a znode with its version. It is immutable, and equal to any other with the same
+/// bytes, whatever the version. A znode without data has no bytes.
 public final class ZnodeValue {
+    private static final int NO_VERSION = -1;
+
     private final byte[] bytes;
+    private final int version;
 
     /// Keeps the array.
-    ZnodeValue(byte @Nullable [] bytes) {
+    ZnodeValue(byte @Nullable [] bytes, int version) {
+        this.version = version;
         this.bytes = bytes == null ? new byte[0] : bytes;
     }
 
     public static ZnodeValue of(byte[] bytes) {
-        return new ZnodeValue(bytes.clone());
+        return new ZnodeValue(bytes.clone(), NO_VERSION);
     }
 
     /// Encodes `text` as UTF-8.
     public static ZnodeValue of(String text) {
-        return new ZnodeValue(text.getBytes(StandardCharsets.UTF_8));
+        return new ZnodeValue(text.getBytes(StandardCharsets.UTF_8), NO_VERSION);
     }
 
     /// Returns a copy.
     public byte[] bytes() {
         return bytes.clone();
+    }
+
+    /// How often the znode was written since its creation; -1 for a value that is not from the servers.
+    public int version() {
+        return version;
     }
 
     /// Decodes the bytes as UTF-8.

@@ -24,6 +24,9 @@ public final class Contender {
     final boolean waits;
     final long beginNanos;
 
+    /// For a reader, its number among the readers of its queue.
+    long arrival;
+
     /// The guarded requests without a result.
     final Set<GuardedRequest> guarded = new LinkedHashSet<>(0);
 
@@ -87,6 +90,11 @@ public final class Contender {
             link.leases.onLeft();
         }
         return left;
+    }
+
+    /// From now on it waits only for the servers, and is refused if another contender is before it.
+    public void stopWaiting() {
+        queue.stopWaiting(this);
     }
 
     public void cancel() {

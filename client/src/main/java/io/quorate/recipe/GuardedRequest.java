@@ -20,9 +20,6 @@ public final class GuardedRequest extends Recipe<Optional<byte[]>> {
         DELETE
     }
 
-    /// A server closes the connection on a request beyond its limit, which is a little more than this by default.
-    private static final int MAX_REPEATED_BYTES = 1_000_000;
-
     private final Contender holder;
     private final Kind kind;
     private final byte[] data;
@@ -99,10 +96,8 @@ public final class GuardedRequest extends Recipe<Optional<byte[]>> {
             } else if (!reply.isTemporary()) {
                 attempts--;
                 onRejected(reply);
-            } else if (data.length > MAX_REPEATED_BYTES) {
-                fail(
-                        reply.code(),
-                        "the data has " + data.length + " bytes, which may exceed the servers' jute.maxbuffer");
+            } else if (data.length > Requests.MAX_REPEATED_BYTES) {
+                fail(reply.code(), Requests.mayBeTooLarge(data));
             }
         });
     }

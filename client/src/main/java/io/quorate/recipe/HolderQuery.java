@@ -15,16 +15,15 @@ public final class HolderQuery extends Recipe<Optional<String>> {
 
     @Override
     void advance() {
-        send(Requests.sync(path), reply -> {});
-        send(Requests.getChildren(path), reply -> {
+        readCurrent(Requests.getChildren(path), reply -> {
             List<String> names = Requests.children(reply);
             String first = names == null ? null : QueueNames.first(names);
             if (first != null) {
                 send(Requests.getData(path + "/" + first), this::onData);
             } else if (names != null) {
-                succeed(Optional.empty());
-            } else if (!reply.isTemporary()) {
-                fail(reply);
+                finishWith(Optional.empty());
+            } else {
+                failUnlessTemporary(reply, path);
             }
         });
     }
@@ -32,17 +31,7 @@ public final class HolderQuery extends Recipe<Optional<String>> {
     private void onData(Reply reply) {
         if (!reply.isTemporary() && !reply.is(ErrorCode.NO_NODE)) {
             byte[] data = reply.body() instanceof Response.Data found ? found.data() : null;
-            succeed(Optional.of(data == null ? "" : new String(data, StandardCharsets.UTF_8)));
+            finishWith(Optional.of(data == null ? "" : new String(data, StandardCharsets.UTF_8)));
         }
-    }
-
-    private void fail(Reply reply) {
-        result.completeExceptionally(new RecipeFailure(reply.code(), path, null));
-        finish();
-    }
-
-    private void succeed(Optional<String> owner) {
-        result.complete(owner);
-        finish();
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.recipe;
 
 import io.quorate.model.Acl;
 import io.quorate.model.SessionId;
+import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Request;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,6 +30,9 @@ final class Link {
 
     /// For each lock that is held or waited for.
     final Map<List<String>, LocalQueue> queues = new LinkedHashMap<>();
+
+    /// The open mirrors of subtrees.
+    final Set<Mirror<?>> trees = new LinkedHashSet<>();
 
     final LeaseCounts leases = new LeaseCounts();
 
@@ -58,6 +62,14 @@ final class Link {
         this.idPrefix = "_c_" + String.format("%016x", randomId);
     }
 
+    String withoutChroot(String path) {
+        return path.equals(chroot) ? ZnodePath.ROOT : path.substring(chroot.length());
+    }
+
+    String withChroot(String path) {
+        return !chroot.isEmpty() && path.equals(ZnodePath.ROOT) ? chroot : chroot + path;
+    }
+
     long now() {
         return environment.nanoTime();
     }
@@ -66,10 +78,6 @@ final class Link {
     /// split names at them.
     String newId() {
         return idPrefix + String.format("%016x", ++ids);
-    }
-
-    boolean hasNamed(String name) {
-        return name.startsWith(idPrefix);
     }
 
     /// Whether the server has not answered for a sixth of the session timeout.

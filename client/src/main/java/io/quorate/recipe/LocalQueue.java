@@ -12,6 +12,12 @@ import org.jspecify.annotations.Nullable;
 /// servers. When it has the lock, it goes to the first of them, then to those with {@link Turns}. The others get a
 /// new one at the end of the queue.
 final class LocalQueue {
+    /// For a downgrade, the holder of the write lock. The only waiter of such a queue gets the same number.
+    final @Nullable Contender writer;
+
+    /// How many readers have arrived.
+    long readers;
+
     private final Link link;
     private final List<String> key;
     private final Set<Contender> waiters = new LinkedHashSet<>();
@@ -25,7 +31,8 @@ final class LocalQueue {
     /// first.
     private @Nullable Place place;
 
-    private LocalQueue(Link link, List<String> key) {
+    private LocalQueue(Link link, List<String> key, @Nullable Contender writer) {
+        this.writer = writer;
         this.link = link;
         this.key = key;
     }
@@ -34,22 +41,42 @@ final class LocalQueue {
         // Others list the candidates of an election, so each id has a place of its own.
         List<String> key = lock.kind() == LockKind.LATCH ? List.of(lock.path(), lock.owner()) : List.of(lock.path());
         link.endOverdueLeases();
-        LocalQueue queue = link.queues.computeIfAbsent(key, ignored -> new LocalQueue(link, key));
-        Contender contender = new Contender(link, queue, lock, waits);
-        queue.add(contender);
-        return contender;
+        LocalQueue queue = link.queues.computeIfAbsent(key, ignored -> new LocalQueue(link, key, null));
+        return queue.add(lock, waits);
     }
 
-    private void add(Contender contender) {
+    static Contender downgrade(Contender writer, LockSpec lock) {
+        Link link = writer.link;
+        if (writer.remainingNanos() > 0) {
+            writer.place().endTurns();
+        }
+        LocalQueue queue = new LocalQueue(link, List.of(lock.path(), link.newId()), writer);
+        link.queues.put(queue.key, queue);
+        return queue.add(lock, true);
+    }
+
+    private Contender add(LockSpec lock, boolean waits) {
+        Contender contender = new Contender(link, this, lock, waits);
+        contender.arrival = lock.kind().shared ? ++readers : 0;
         waiters.add(contender);
         if (link.closed) {
             close();
-            return;
+        } else if (waits) {
+            settle();
+        } else {
+            stopWaiting(contender);
         }
-        if (!contender.waits) {
+        if (place != null && lock.kind().shared && place.isBlocked()) {
+            place.step();
+        }
+        return contender;
+    }
+
+    void stopWaiting(Contender contender) {
+        if (waiters.contains(contender)) {
             trying.add(contender);
+            refuse(List.of(contender), this::wouldWait);
         }
-        refuse(contender.waits ? List.of() : List.of(contender), this::wouldWait);
     }
 
     void remove(Contender contender) {
@@ -87,16 +114,15 @@ final class LocalQueue {
         return List.copyOf(trying);
     }
 
-    /// The place has the lock. Readers that follow each other all get it.
+    /// The place has the lock. Its {@link Readers} that follow each other all get it.
     List<Contender> takeHolders(Place granted) {
         List<Contender> holders = new ArrayList<>(1);
         do {
             holders.add(first());
             take(first());
-        } while (granted.lock.kind().shared && !waiters.isEmpty() && granted.lock.fits(first().lock));
+        } while (!waiters.isEmpty() && granted.isSharedWith(first()));
         held.add(granted);
         place = null;
-        refuse(trying(), this::wouldWait);
         return holders;
     }
 
@@ -147,7 +173,11 @@ final class LocalQueue {
     }
 
     /// A waiter that gives up leaves its place to the next one, or waiters with timeouts would never move up.
-    private void settle() {
+    void settle() {
+        held.stream()
+                .filter(one -> one.isBetweenTurns() && !awaitsTurnAt(one))
+                .findAny()
+                .ifPresent(Place::cancel);
         if (place != null && (waiters.isEmpty() || !place.lock.fits(first().lock))) {
             dropPlace();
         }

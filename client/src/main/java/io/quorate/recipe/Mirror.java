@@ -2,6 +2,8 @@ package io.quorate.recipe;
 
 import io.quorate.model.ErrorCode;
 import io.quorate.model.EventType;
+import io.quorate.model.OpCode;
+import io.quorate.model.Stat;
 import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// znodes have changed, and only those are read, in rounds; the copy is published after each round.
 /// The result is there after the first.
 ///
-/// The name of a znode is its path below the top, and that of the top is empty.
+/// The name of a znode is its path without the chroot.
 ///
 /// @param <T> a decoded znode
 public final class Mirror<T> extends Recipe<Void> {
@@ -36,23 +38,22 @@ public final class Mirror<T> extends Recipe<Void> {
     public interface Listener<T> {
         /// Null leaves the znode out.
         @Nullable
-        T decode(String name, byte @Nullable [] data);
+        T decode(String name, byte @Nullable [] data, int version);
 
         /// Called when one of the two has changed. It must not call the recipes.
-        ///
-        /// @param znodes in the order of their names
-        void onChange(List<T> znodes, boolean stale);
+        void onChange(SortedZnodes<T> znodes, boolean stale);
     }
 
-    private record Read(String name, boolean lists) {}
+    private record Read(String name, OpCode op) {}
 
-    private static final String TOP = "";
-
-    /// A tree is published when no known change is unread, as it then shows no part of a multi
-    /// alone. Under constant change, it is published after this many rounds.
+    /// A tree is published when no known change is unread, as it then is a state that the servers had. After
+    /// this many rounds, it is enough that it has no part of a txn alone.
     private static final int MAX_UNPUBLISHED_ROUNDS = 4;
 
-    /// Each round copies the list. So the next round waits, by the size of the list, and takes more changes.
+    /// Constant multis may never allow even that. The tree is then published as stale.
+    private static final long MAX_PARTIAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /// Applications go through a list after each change. So the next round waits, by the size of the list.
     private static final long ROUND_NANOS_PER_CHILD = TimeUnit.MICROSECONDS.toNanos(25);
 
     private static final long MAX_ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -60,7 +61,10 @@ public final class Mirror<T> extends Recipe<Void> {
     private final Scope scope;
     private final Listener<T> listener;
 
-    private final ZnodeCopy<T> copy = new ZnodeCopy<>();
+    private final String top;
+    private final ZnodeCopy<T> copy;
+    private final SpotChecks spotChecks = new SpotChecks();
+    private PartialTxns partialTxns = new PartialTxns();
 
     /// The reads of this round that are not sent yet.
     private final Deque<Read> round = new ArrayDeque<>();
@@ -76,18 +80,22 @@ public final class Mirror<T> extends Recipe<Void> {
     private boolean listed;
 
     private int unpublishedRounds;
-    private boolean awaitsAclCheck;
+    private boolean isFirstRound;
+    private long partialSinceNanos;
+    private boolean awaitsSpotCheck;
     private boolean leaving;
     private long bridgeUntilNanos;
     private long nextRoundNanos;
     private boolean awaitsNextRound;
 
-    private List<T> published = List.of();
+    private SortedZnodes<T> published = new SortedZnodes<>();
     private boolean publishedStale = true;
 
     Mirror(Link link, String path, Scope scope, Listener<T> listener) {
         super(link, path);
         this.scope = scope;
+        this.top = link.withoutChroot(path);
+        this.copy = new ZnodeCopy<>(top);
         this.listener = listener;
         this.bridgeUntilNanos = link.now();
         this.nextRoundNanos = bridgeUntilNanos;
@@ -95,6 +103,9 @@ public final class Mirror<T> extends Recipe<Void> {
 
     void begin() {
         link.route(path, this);
+        if (scope == Scope.TREE) {
+            link.trees.add(this);
+        }
         start();
     }
 
@@ -103,6 +114,7 @@ public final class Mirror<T> extends Recipe<Void> {
     public void cancel() {
         leaving = true;
         link.unroute(path, this);
+        link.trees.remove(this);
         copy.clear();
         publish(published, true);
         if (!watchSent) {
@@ -140,13 +152,9 @@ public final class Mirror<T> extends Recipe<Void> {
         return scope == Scope.ZNODE || scope == Scope.TREE;
     }
 
-    private String pathOf(String name) {
-        return name.isEmpty() ? path : ZnodePath.child(path, name);
-    }
-
     private void beginRoundWhenDue() {
         long waitNanos = nextRoundNanos - link.now();
-        if (waitNanos <= 0) {
+        if (waitNanos <= 0 || scope == Scope.TREE) {
             nextRoundNanos = link.now() + Math.min(MAX_ROUND_NANOS, published.size() * ROUND_NANOS_PER_CHILD);
             beginRound();
         } else if (!awaitsNextRound) {
@@ -161,6 +169,8 @@ public final class Mirror<T> extends Recipe<Void> {
     private void list() {
         listed = true;
         watchSent = true;
+        isFirstRound = true;
+        unpublishedRounds = 0;
         deleting.clear();
         round.clear();
         copy.restart();
@@ -168,10 +178,11 @@ public final class Mirror<T> extends Recipe<Void> {
             // The reads that follow cover these, and the events may have had a gap.
             unread.clear();
             deleted.clear();
+            partialTxns = new PartialTxns();
             requireOk(reply);
         });
         send(Requests.sync(path), this::requireOk);
-        round.add(new Read(TOP, !copiesTop()));
+        round.add(new Read(top, copiesTop() ? OpCode.GET_DATA : OpCode.GET_CHILDREN));
         link.reads.enqueue(this);
     }
 
@@ -196,46 +207,68 @@ public final class Mirror<T> extends Recipe<Void> {
 
     private void endRound() {
         deleting.forEach(copy::remove);
+        deleting.forEach(partialTxns::onCopied);
         deleting.clear();
-        checkAclsLater();
+        isFirstRound = false;
+        checkLater();
         if (scope == Scope.TREE && hasChanges() && unpublishedRounds < MAX_UNPUBLISHED_ROUNDS) {
+            partialSinceNanos = link.now();
             return;
         }
-        unpublishedRounds = 0;
-        List<T> current = copy.values();
-        if (current.isEmpty() && !published.isEmpty() && bridgeUntilNanos - link.now() > 0) {
+        boolean isPartial = !partialTxns.isEmpty();
+        if (!isPartial) {
+            unpublishedRounds = 0;
+        } else if (link.now() - partialSinceNanos < MAX_PARTIAL_NANOS) {
+            return;
+        }
+        SortedZnodes<T> current = copy.values();
+        if (current.size() == 0 && published.size() > 0 && bridgeUntilNanos - link.now() > 0) {
             publish(published, true);
         } else {
-            publish(current, link.isSilent());
+            publish(current, link.isSilent() || isPartial);
         }
         result.complete(null);
     }
 
-    /// Servers report neither a change of an ACL, nor changes of a znode that the client may not
-    /// read.
-    private void checkAclsLater() {
-        if (awaitsAclCheck || (copy.denied.isEmpty() && !copiesTop())) {
+    /// Looks for what an ACL has hidden from the watch: see {@link SpotChecks}.
+    private void checkLater() {
+        if (awaitsSpotCheck) {
             return;
         }
-        awaitsAclCheck = true;
+        awaitsSpotCheck = true;
         link.environment.schedule(link.clock.timeoutNanos(), () -> {
-            awaitsAclCheck = false;
+            awaitsSpotCheck = false;
             unread.addAll(copy.denied);
-            if (copiesTop()) {
-                unread.add(TOP);
+            Set<String> names = new LinkedHashSet<>(List.of(top));
+            if (link.trees.contains(this)) {
+                names.addAll(spotChecks.next(published, copy.childCounts, link.trees.size()));
             }
+            names.forEach(name -> round.add(new Read(name, OpCode.EXISTS)));
             step();
         });
     }
 
+    private void onSpotCheck(String name, Reply reply) {
+        Stat stat = Requests.stat(reply);
+        if (copiesTop() && (stat == null || !copy.matches(name, stat))) {
+            unread.add(name);
+        }
+        // Each unread znode may be a new child.
+        int known = copy.childCounts.getOrDefault(name, 0) + unread.size() - (unread.contains(name) ? 1 : 0);
+        if (scope != Scope.ZNODE && stat != null && stat.numChildren() > known) {
+            round.add(new Read(name, OpCode.GET_CHILDREN));
+        }
+        listed &= !reply.isTemporary();
+    }
+
     private void beginRound() {
-        unpublishedRounds++;
+        unpublishedRounds = Math.min(unpublishedRounds + 1, MAX_UNPUBLISHED_ROUNDS);
         deleting.addAll(deleted);
         deleted.clear();
         if (unread.isEmpty()) {
             send(Requests.exists(path), reply -> listed &= !reply.isTemporary());
         }
-        unread.forEach(name -> round.add(new Read(name, false)));
+        unread.forEach(name -> round.add(new Read(name, OpCode.GET_DATA)));
         unread.clear();
         link.reads.enqueue(this);
     }
@@ -246,33 +279,37 @@ public final class Mirror<T> extends Recipe<Void> {
             return false;
         }
         Read read = round.remove();
-        String znode = pathOf(read.name());
         long sentNanos = link.now();
-        send(read.lists() ? Requests.getChildren(znode) : Requests.getData(znode), reply -> {
+        send(new Request.Watchable(read.op(), link.withChroot(read.name()), false), reply -> {
             if (listed && !leaving) {
-                onRead(read.name(), reply);
+                onRead(read.name(), read.op(), reply);
             }
             link.reads.onReply(this, reply, link.now() - sentNanos < link.clock.heartbeatNanos() / 2);
         });
         return true;
     }
 
-    private void onRead(String name, Reply reply) {
-        if (reply.body() instanceof Response.Data found) {
+    private void onRead(String name, OpCode op, Reply reply) {
+        if (op != OpCode.EXISTS && !(reply.body() instanceof Response.Names)) {
+            partialTxns.onCopied(name);
+        }
+        if (op == OpCode.EXISTS) {
+            onSpotCheck(name, reply);
+        } else if (reply.body() instanceof Response.Data found) {
             onData(name, found);
         } else if (reply.body() instanceof Response.Names(List<String> names)) {
             for (String child : names) {
-                String below = name.isEmpty() ? child : name + "/" + child;
+                String below = ZnodePath.child(name, child);
                 if (copy.add(below)) {
-                    round.add(new Read(below, false));
+                    round.add(new Read(below, OpCode.GET_DATA));
                 }
             }
             checkSize(0);
         } else if (reply.is(ErrorCode.NO_NODE)) {
             copy.remove(name);
-        } else if (reply.is(ErrorCode.NO_AUTH) && !name.isEmpty()) {
+        } else if (reply.is(ErrorCode.NO_AUTH) && !name.equals(top)) {
             if (copy.deny(name)) {
-                link.environment.report(new RecipeFailure(reply.code(), pathOf(name), "a view leaves it out"));
+                link.environment.report(new RecipeFailure(reply.code(), link.withChroot(name), "a view leaves it out"));
             }
         } else {
             requireOk(reply);
@@ -281,10 +318,10 @@ public final class Mirror<T> extends Recipe<Void> {
 
     private void onData(String name, Response.Data found) {
         byte[] data = found.data();
-        int bytes = path.length() + name.length() + (data == null ? 0 : data.length);
-        boolean isNew = copy.put(name, listener.decode(name, data), bytes);
+        int bytes = name.length() + (data == null ? 0 : data.length);
+        boolean isNew = copy.put(name, listener.decode(name, data, found.stat().version()), found.stat(), bytes);
         if (scope == Scope.TREE && isNew && found.stat().numChildren() > 0) {
-            round.add(new Read(name, true));
+            round.add(new Read(name, OpCode.GET_CHILDREN));
         }
         checkSize(found.stat().numChildren());
     }
@@ -311,7 +348,7 @@ public final class Mirror<T> extends Recipe<Void> {
         listed = false;
         publish(published, true);
         RecipeFailure failure = new RecipeFailure(code, path, detail);
-        if (result.completeExceptionally(failure)) {
+        if (failCaller(failure)) {
             cancel();
         } else if (!leaving) {
             link.environment.report(failure);
@@ -336,25 +373,27 @@ public final class Mirror<T> extends Recipe<Void> {
         });
     }
 
-    @SuppressWarnings("ReferenceEquality") // an unchanged list is the same object
-    private void publish(List<T> list, boolean stale) {
-        if (stale != publishedStale || list != published) {
-            published = list;
+    private void publish(SortedZnodes<T> znodes, boolean stale) {
+        if (stale != publishedStale || !znodes.equals(published)) {
+            published = znodes;
             publishedStale = stale;
-            listener.onChange(list, stale);
+            listener.onChange(znodes, stale);
         }
     }
 
-    @Override
-    void onEvent(EventType type, String znode) {
-        String name = znode.equals(path) ? TOP : znode.substring(path.length() == 1 ? 1 : path.length() + 1);
+    void onEvent(EventType type, String znode, long zxid) {
+        String name = link.withoutChroot(znode);
         boolean inScope = switch (scope) {
-            case ZNODE -> name.isEmpty();
-            case CHILDREN, INSTANCES -> !name.isEmpty() && !name.contains("/");
+            case ZNODE -> name.equals(top);
+            case CHILDREN, INSTANCES ->
+                !name.equals(top) && ZnodePath.parent(name).equals(top);
             case TREE -> true;
         };
         if (!inScope || !listed) {
             return;
+        }
+        if (scope == Scope.TREE && type != EventType.CHILDREN_CHANGED) {
+            partialTxns.onEvent(name, zxid, isFirstRound);
         }
         if (type == EventType.DELETED) {
             unread.remove(name);

@@ -47,6 +47,7 @@ final class Place extends Recipe<Void> {
 
     private long token;
     private Turns turns = new Turns(List.of());
+    private Readers readers = new Readers(0);
     private boolean seemsFree;
 
     private boolean watchesOwn;
@@ -78,12 +79,16 @@ final class Place extends Recipe<Void> {
         if (phase != Phase.WAITING) {
             return;
         }
-        if (uncertain) {
+        if (queue.writer != null && queue.writer.remainingNanos() <= 0) {
+            queue.onFailed(new RecipeFailure(RecipeFailure.LEASE_ENDED, path, null));
+        } else if (uncertain) {
             search();
         } else if (own.isEmpty() && !queue.first().waits && !seemsFree) {
             look(false);
         } else if (own.isEmpty()) {
             enqueue();
+        } else if (isBlocked() && lock.kind().shared && readers.mayAdmit(queue.readers)) {
+            admitReaders();
         } else if (!ahead.isKnown()) {
             send(Requests.getChildren(path), this::onQueue);
         } else if (isBlocked()) {
@@ -132,6 +137,11 @@ final class Place extends Recipe<Void> {
             creates.add(create(lock.kind().kazooMark(), owner));
         }
         uncertain = true;
+        readers = new Readers(queue.readers);
+        if (queue.writer != null) {
+            enqueueBeside(queue.writer.place(), creates);
+            return;
+        }
         turns = new Turns(queue.equalsOfFirst());
         parents.create(creates, reply -> {
             if (reply.isOk()) {
@@ -154,7 +164,34 @@ final class Place extends Recipe<Void> {
 
     private Request create(String mark, String name) {
         byte[] data = name.getBytes(StandardCharsets.UTF_8);
-        return Requests.create(child(id + mark), data, link.acl, Requests.EPHEMERAL_SEQUENTIAL);
+        String digits = queue.writer == null
+                ? ""
+                : QueueNames.digits(queue.writer.place().znode());
+        int flags = digits.isEmpty() ? Requests.EPHEMERAL_SEQUENTIAL : Requests.EPHEMERAL;
+        return Requests.create(child(id + mark + digits), data, link.acl, flags);
+    }
+
+    /// A number may be used again only while its znode exists: later, the next contender may have the lock.
+    private void enqueueBeside(Place writing, List<Request> creates) {
+        creates.add(0, Requests.check(writing.znode()));
+        send(Requests.multi(creates.toArray(Request[]::new)), reply -> {
+            if (reply.is(ErrorCode.NO_NODE)) {
+                writing.lose(End.ZNODE_DELETED);
+            } else if (!reply.isOk()) {
+                fail(reply);
+            }
+        });
+        send(Requests.getChildren(path), this::onQueue);
+    }
+
+    private void admitReaders() {
+        long arrived = queue.readers;
+        readCurrent(Requests.getChildren(path), reply -> {
+            if (reply.body() instanceof Response.Names(List<String> names)) {
+                readers.onQueue(arrived, names, own.get(0));
+            }
+            onQueue(reply);
+        });
     }
 
     private void search() {
@@ -243,6 +280,7 @@ final class Place extends Recipe<Void> {
 
     private void hold() {
         phase = Phase.HOLDING;
+        token = queue.writer == null ? token : queue.writer.token();
         ahead.forget();
         link.holders.add(this);
         own.forEach(name -> link.route(child(name), this));
@@ -253,9 +291,23 @@ final class Place extends Recipe<Void> {
         return phase == Phase.HOLDING && turns.includes(waiter);
     }
 
+    boolean isBetweenTurns() {
+        return leases.isEmpty();
+    }
+
+    void endTurns() {
+        turns.end();
+        queue.settle();
+    }
+
+    boolean isSharedWith(Contender waiter) {
+        return lock.kind().shared && lock.fits(waiter.lock) && readers.includes(waiter);
+    }
+
     private void grant() {
         List<Contender> holders = queue.takeHolders(this);
         leases.addAll(holders);
+        queue.onBlocked();
         holders.forEach(holder -> holder.grant(this, token + turns.taken(), turns.taken() > 0));
     }
 
@@ -277,7 +329,9 @@ final class Place extends Recipe<Void> {
     }
 
     void lose(End reason) {
-        if (phase == Phase.HOLDING) {
+        if (phase == Phase.HOLDING && isBetweenTurns()) {
+            cancel();
+        } else if (phase == Phase.HOLDING) {
             stop();
             List.copyOf(leases).forEach(lease -> lease.lose(reason));
         }
@@ -285,15 +339,29 @@ final class Place extends Recipe<Void> {
 
     CompletableFuture<Void> release(Contender lease) {
         leases.remove(lease);
-        if (queue.awaitsTurnAt(this) && openWrites == 0 && link.connected && link.clock.allowsLease(link.now())) {
+        if (mayPassOn()) {
+            // If an operator has deleted the znode, another process may have the lock, with a higher token.
+            readCurrent(own.size() == 1 ? Requests.exists(znode()) : Requests.getChildren(path), this::passOn);
+        } else if (leases.isEmpty()) {
+            stop();
+            return removeZnodes();
+        }
+        return CompletableFuture.completedFuture(null);
+    }
+
+    private boolean mayPassOn() {
+        return queue.awaitsTurnAt(this) && openWrites == 0 && link.connected && link.clock.allowsLease(link.now());
+    }
+
+    private void passOn(Reply reply) {
+        boolean hasZnodes =
+                reply.body() instanceof Response.Names(List<String> names) ? names.containsAll(own) : reply.isOk();
+        if (hasZnodes && mayPassOn()) {
             turns.take();
             grant();
+        } else {
+            cancel();
         }
-        if (!leases.isEmpty()) {
-            return CompletableFuture.completedFuture(null);
-        }
-        stop();
-        return removeZnodes();
     }
 
     // ---- in each phase
@@ -307,7 +375,7 @@ final class Place extends Recipe<Void> {
     @Override
     void onEvent(EventType type, String changed) {
         if (ahead.watches(changed)) {
-            ahead.onEvent(type, changed);
+            ahead.onEvent(changed);
         } else if (type == EventType.DELETED) {
             lose(End.ZNODE_DELETED);
         } else {

@@ -46,8 +46,6 @@ public final class Presence extends Recipe<Void> {
     /// Does the work of this presence since it has come back.
     private @Nullable Presence substitute;
 
-    private boolean hasCaller = true;
-
     Presence(Link link, String path, byte[] data) {
         super(link, path);
         this.data = data;
@@ -95,7 +93,7 @@ public final class Presence extends Recipe<Void> {
             return;
         }
         earlier.substitute = new Presence(link, path, earlier.data);
-        earlier.substitute.hasCaller = false;
+        earlier.substitute.detach();
         earlier.substitute.begin();
     }
 
@@ -188,7 +186,7 @@ public final class Presence extends Recipe<Void> {
 
     /// Before the first success the caller gets the failure. Later there is no caller, so keep trying.
     private void onFailure(RecipeFailure failure) {
-        if (hasCaller && result.completeExceptionally(failure)) {
+        if (failCaller(failure)) {
             cancel();
         } else {
             link.environment.report(

@@ -101,4 +101,14 @@ public final class QueueNames {
         }
         return false;
     }
+
+    /// Whether a contender that excludes readers has queued after `number`.
+    static boolean hasWriterAfter(List<String> names, long number) {
+        return names.stream().anyMatch(name -> number(name) > number && !hasMark(name, SHARED));
+    }
+
+    /// The number of a contender, as the servers write it.
+    static String digits(String name) {
+        return name.substring(name.length() - DIGITS);
+    }
 }

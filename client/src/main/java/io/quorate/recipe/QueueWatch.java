@@ -1,21 +1,16 @@
 package io.quorate.recipe;
 
 import io.quorate.model.ErrorCode;
-import io.quorate.model.EventType;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 
 /// What a waiting {@link Place} knows of the queue before it. It watches the nearest znodes that exclude it.
 ///
-/// For an exclusive lock, it also watches the znode before that, and its own. So it reads the queue while its
-/// predecessor holds the lock, and can take over without a further request.
+/// Only a read of the queue shows that it has the lock. A deletion does not: a holder may have added a znode with its
+/// own number, to downgrade.
 final class QueueWatch {
-    /// After a longer hold, a read hardly counts, and an operator may be deleting the whole queue in one txn.
-    private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
     private final Place place;
     private final Link link;
     private final Set<String> watched = new LinkedHashSet<>();
@@ -24,10 +19,6 @@ final class QueueWatch {
     private final List<String> wanted = new ArrayList<>();
 
     private boolean known;
-    private long readNanos;
-
-    /// Whether only one znode is before it, of another client.
-    private boolean isNext;
 
     QueueWatch(Place place) {
         this.place = place;
@@ -45,16 +36,10 @@ final class QueueWatch {
 
     void onRead(List<String> names, String own) {
         known = true;
-        readNanos = link.now();
-        isNext = false;
         wanted.clear();
         wanted.addAll(QueueNames.blockers(names, QueueNames.number(own), place.lock));
         if (isBlocked() && place.lock.kind().isExclusiveLock() && !place.lock.visibleToKazoo()) {
-            String predecessor = wanted.get(0);
-            List<String> before = QueueNames.blockers(names, QueueNames.number(predecessor), place.lock);
-            // The end of a session deletes both of its znodes at once.
-            isNext = before.isEmpty() && !link.hasNamed(predecessor);
-            wanted.addAll(before);
+            // If an operator deletes it, the waiter queues again at once.
             wanted.add(own);
         }
     }
@@ -85,23 +70,10 @@ final class QueueWatch {
         return watched.contains(znode);
     }
 
-    void onEvent(EventType type, String znode) {
+    void onEvent(String znode) {
         watched.remove(znode);
         link.unroute(znode, place);
-        if (type == EventType.DELETED && wasLastBlocker(znode)) {
-            wanted.clear();
-        } else {
-            // A blocker may have left without ever holding the lock.
-            known = false;
-        }
-    }
-
-    private boolean wasLastBlocker(String znode) {
-        return isNext
-                && isBlocked()
-                && znode.equals(place.child(wanted.get(0)))
-                && watches(place.znode())
-                && link.now() - readNanos < FRESH_NANOS;
+        known = false;
     }
 
     /// Events may have been missed, or are of no more interest.

@@ -3,6 +3,8 @@ package io.quorate.recipe;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.EventType;
 import io.quorate.protocol.client.Request;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +28,7 @@ public abstract class Recipe<T> {
     private long pauseNanos;
     private boolean paused;
     private boolean finished;
+    private boolean hasCaller = true;
 
     Recipe(Link link, String path) {
         this.link = link;
@@ -40,6 +43,32 @@ public abstract class Recipe<T> {
     /// The caller does not wait for the result any more. A request in flight may still be carried out.
     public void cancel() {
         finish();
+    }
+
+    /// The recipe goes on without its caller. A mirror or a presence then reports failures, and retries.
+    public final void detach() {
+        hasCaller = false;
+    }
+
+    /// Returns false if no caller waits for the result any more.
+    final boolean failCaller(RecipeFailure failure) {
+        return hasCaller && result.completeExceptionally(failure);
+    }
+
+    final void finishWith(T value) {
+        finish();
+        result.complete(value);
+    }
+
+    final void finishWithFailure(RecipeFailure failure) {
+        finish();
+        result.completeExceptionally(failure);
+    }
+
+    final void failUnlessTemporary(Reply reply, String znode) {
+        if (!reply.isTemporary()) {
+            finishWithFailure(new RecipeFailure(reply.code(), znode, null));
+        }
     }
 
     /// Called when there is a connection and no request of this recipe is in flight.
@@ -106,6 +135,16 @@ public abstract class Recipe<T> {
             if (!barrier.isTemporary()) {
                 send(read, onReply);
             }
+        });
+    }
+
+    /// Reads from a server that has caught up with its leader. If the `sync` fails, the read counts as failed.
+    final void readCurrent(Request read, Consumer<Reply> onReply) {
+        List<Reply> synced = new ArrayList<>(1);
+        send(Requests.sync(path), synced::add);
+        send(read, reply -> {
+            boolean isCurrent = !synced.isEmpty() && !synced.get(0).isTemporary();
+            onReply.accept(isCurrent ? reply : Reply.failed(Reply.CONNECTION_LOSS));
         });
     }
 

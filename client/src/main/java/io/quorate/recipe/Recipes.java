@@ -3,10 +3,12 @@ package io.quorate.recipe;
 import io.quorate.model.Acl;
 import io.quorate.model.EventType;
 import io.quorate.model.SessionId;
+import io.quorate.model.Stat;
 import io.quorate.model.ZnodePath;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// All recipes of one client: starts them, and passes them what happens to the session.
 public final class Recipes {
@@ -26,6 +28,11 @@ public final class Recipes {
         return LocalQueue.contend(link, lock, waits);
     }
 
+    /// Adds a read lock to the write lock of `writer`, before all waiters. It has the same fencing token.
+    public Contender downgrade(Contender writer, LockSpec read) {
+        return LocalQueue.downgrade(writer, read);
+    }
+
     /// @param data ignored for a read and a delete
     public GuardedRequest guard(Contender holder, GuardedRequest.Kind kind, String path, byte[] data) {
         GuardedRequest request = new GuardedRequest(holder, kind, path, data);
@@ -37,15 +44,30 @@ public final class Recipes {
     /// @param hasPassed throws an `IllegalArgumentException` for a text that is not a time
     public TimedLockChange changeTimedLock(
             TimedLockChange.Kind kind, String path, String holderId, Predicate<String> hasPassed, String until) {
-        TimedLockChange change = new TimedLockChange(link, kind, path, holderId, hasPassed, until);
-        change.start();
-        return change;
+        return started(new TimedLockChange(link, kind, path, holderId, hasPassed, until));
     }
 
     public HolderQuery queryHolder(String path) {
-        HolderQuery query = new HolderQuery(link, path);
-        query.start();
-        return query;
+        return started(new HolderQuery(link, path));
+    }
+
+    /// @param lists whether to read the children instead of the data
+    public ZnodeRead read(String path, boolean lists) {
+        return started(new ZnodeRead(link, path, lists));
+    }
+
+    /// @param expected as it was read; null to create the znode
+    public ZnodeWrite write(String path, @Nullable Stat expected, byte[] data) {
+        return started(new ZnodeWrite(link, path, expected, data));
+    }
+
+    public TreeDeletion deleteTree(String path) {
+        return started(new TreeDeletion(link, path));
+    }
+
+    private static <R extends Recipe<?>> R started(R recipe) {
+        recipe.start();
+        return recipe;
     }
 
     public Presence register(String path, byte[] data) {
@@ -125,9 +147,14 @@ public final class Recipes {
         link.tellAll(Recipe::onSessionEnded);
     }
 
-    public void onEvent(EventType type, String path) {
+    /// @param zxid of the txn, or any constant if the server does not send it
+    public void onEvent(EventType type, String path, long zxid) {
         for (Recipe<?> recipe : link.routedTo(path)) {
-            recipe.onEvent(type, path);
+            if (recipe instanceof Mirror<?> mirror) {
+                mirror.onEvent(type, path, zxid);
+            } else {
+                recipe.onEvent(type, path);
+            }
             recipe.step();
         }
         String above = path;
@@ -135,7 +162,7 @@ public final class Recipes {
             above = ZnodePath.parent(above);
             for (Recipe<?> recipe : link.routedTo(above)) {
                 if (recipe instanceof Mirror<?> mirror) {
-                    mirror.onEvent(type, path);
+                    mirror.onEvent(type, path, zxid);
                     mirror.step();
                 }
             }

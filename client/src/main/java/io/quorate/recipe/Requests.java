@@ -3,6 +3,7 @@ package io.quorate.recipe;
 import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
+import io.quorate.model.Stat;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import java.util.List;
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 /// The requests that the recipes send.
 final class Requests {
     static final int ANY_VERSION = -1;
+
+    /// A server closes the connection on a request beyond its limit, which is a little more than this by default.
+    static final int MAX_REPEATED_BYTES = 1_000_000;
 
     // The flags of a create.
     static final int PERSISTENT = 0;
@@ -85,5 +89,14 @@ final class Requests {
             return names;
         }
         return reply.is(ErrorCode.NO_NODE) ? List.of() : null;
+    }
+
+    /// The stat in the reply to {@link #exists}; null after an error.
+    static @Nullable Stat stat(Reply reply) {
+        return reply.body() instanceof Response.StatOnly(Stat stat) ? stat : null;
+    }
+
+    static String mayBeTooLarge(byte[] data) {
+        return "the data has " + data.length + " bytes, which may exceed the servers' jute.maxbuffer";
     }
 }

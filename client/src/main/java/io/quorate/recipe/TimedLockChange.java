@@ -33,7 +33,8 @@ public final class TimedLockChange extends Recipe<Boolean> {
     private final String holder;
     private final Predicate<String> hasPassed;
     private final byte[] until;
-    private final MissingParents parents = new MissingParents(this, ZnodePath.parent(path), false, this::fail);
+    private final MissingParents parents =
+            new MissingParents(this, ZnodePath.parent(path), false, this::finishWithFailure);
     private boolean mayHaveWritten;
 
     TimedLockChange(Link link, Kind kind, String path, String holderId, Predicate<String> hasPassed, String until) {
@@ -52,13 +53,7 @@ public final class TimedLockChange extends Recipe<Boolean> {
     void advance() {
         if (kind == Kind.ACQUIRE && !mayHaveWritten) {
             // Most attempts find the lock taken, and should cost no txn.
-            send(Requests.sync(path), synced -> {
-                if (synced.isOk()) {
-                    send(Requests.getData(path), this::onLock);
-                } else {
-                    onError(synced);
-                }
-            });
+            readCurrent(Requests.getData(path), this::onLock);
         } else {
             readAfterEarlierWrites(Requests.getData(path), this::onLock);
         }
@@ -68,29 +63,29 @@ public final class TimedLockChange extends Recipe<Boolean> {
         if (reply.body() instanceof Response.Data lock) {
             send(Requests.exists(holder), own -> onHolder(lock, own));
         } else if (!reply.is(ErrorCode.NO_NODE)) {
-            onError(reply);
+            failUnlessTemporary(reply, path);
         } else if (kind == Kind.ACQUIRE) {
             mayHaveWritten = true;
             parents.create(List.of(create(path, until), create(holder, NO_DATA)), created -> {
                 if (created.isOk()) {
-                    succeed(true);
+                    finishWith(true);
                 }
             });
         } else {
-            succeed(false);
+            finishWith(false);
         }
     }
 
     private void onHolder(Response.Data lock, Reply own) {
         if (!own.isOk() && !own.is(ErrorCode.NO_NODE)) {
-            onError(own);
+            failUnlessTemporary(own, path);
             return;
         }
         Request setTime = new Request.SetData(path, until, lock.stat().version());
         if (own.body() instanceof Response.StatOnly(Stat stat)
                 && stat.mzxid() == lock.stat().mzxid()) {
             switch (kind) {
-                case ACQUIRE -> succeed(true);
+                case ACQUIRE -> finishWith(true);
                 case EXTEND -> write(setTime, new Request.SetData(holder, NO_DATA, Requests.ANY_VERSION));
                 case RELEASE -> write(setTime, Requests.delete(holder));
             }
@@ -100,10 +95,10 @@ public final class TimedLockChange extends Recipe<Boolean> {
             if (kind == Kind.ACQUIRE && isFree(lock)) {
                 send(Requests.getChildren(path), children -> takeOver(setTime, children));
             } else {
-                succeed(false);
+                finishWith(false);
             }
         } catch (IllegalArgumentException ignored) {
-            fail(new RecipeFailure(
+            finishWithFailure(new RecipeFailure(
                     ErrorCode.BAD_ARGUMENTS.code(), path, "its data is not a time; delete it, or use another path"));
         }
     }
@@ -118,7 +113,7 @@ public final class TimedLockChange extends Recipe<Boolean> {
     private void takeOver(Request setTime, Reply children) {
         List<String> names = Requests.children(children);
         if (names == null) {
-            onError(children);
+            failUnlessTemporary(children, path);
             return;
         }
         List<Request> operations = new ArrayList<>(List.of(setTime));
@@ -136,30 +131,14 @@ public final class TimedLockChange extends Recipe<Boolean> {
         mayHaveWritten = true;
         send(Requests.multi(operations), reply -> {
             if (reply.isOk()) {
-                succeed(true);
+                finishWith(true);
             } else if (!reply.is(ErrorCode.BAD_VERSION) && !reply.is(ErrorCode.NO_NODE)) {
-                onError(reply);
+                failUnlessTemporary(reply, path);
             }
         });
     }
 
     private Request create(String znode, byte[] data) {
         return Requests.create(znode, data, link.acl, Requests.PERSISTENT);
-    }
-
-    private void onError(Reply reply) {
-        if (!reply.isTemporary()) {
-            fail(new RecipeFailure(reply.code(), path, null));
-        }
-    }
-
-    private void fail(RecipeFailure failure) {
-        result.completeExceptionally(failure);
-        finish();
-    }
-
-    private void succeed(boolean done) {
-        result.complete(done);
-        finish();
     }
 }

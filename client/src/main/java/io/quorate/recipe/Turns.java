@@ -3,7 +3,7 @@ package io.quorate.recipe;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The further waiters that may hold the znode of a {@link Place}, one after the other, without asking a server.
+/// The further waiters that may hold the znode of a {@link Place}, one after the other, without a write between.
 /// They arrived before it was created, so the order of arrival is kept.
 ///
 /// Each needs a fencing token between that of the znode and that of the next contender. So an empty write for each
@@ -50,6 +50,10 @@ final class Turns {
 
     void take() {
         taken++;
+    }
+
+    void end() {
+        reserved = 0;
     }
 
     int taken() {

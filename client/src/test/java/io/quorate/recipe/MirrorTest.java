@@ -10,7 +10,6 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -74,10 +73,10 @@ final class MirrorTest implements Environment, Mirror.Listener<String> {
     public void reconnect() {}
 
     @Override
-    public String decode(String name, byte @Nullable [] data) {
+    public String decode(String name, byte @Nullable [] data, int version) {
         return name;
     }
 
     @Override
-    public void onChange(List<String> znodes, boolean stale) {}
+    public void onChange(SortedZnodes<String> znodes, boolean stale) {}
 }

@@ -10,14 +10,23 @@ import io.quorate.client.Registration;
 import io.quorate.client.Registry;
 import io.quorate.client.ServiceInstance;
 import io.quorate.client.View;
+import io.quorate.client.ZnodeChange;
+import io.quorate.client.ZnodeChange.Kind;
 import io.quorate.client.ZnodeValue;
 import io.quorate.harness.Eventually;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.data.ACL;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -77,20 +86,84 @@ final class ViewsTest extends OnBothServers {
     }
 
     @Test
-    void aTreeShowsAMultiAtOnce() throws Exception {
-        put(path, ONE);
-        put(path + "/a", ONE);
+    void aTreeShowsEachMultiOfABurstAtOnce() throws Exception {
+        put(path, EMPTY);
+        put(path + "/a", EMPTY);
         var tree = connect().watchTree(path);
         List<Set<ZnodeValue>> seen = new CopyOnWriteArrayList<>();
-        tree.onChange(map -> seen.add(Set.copyOf(map.values())));
+        tree.onUpdate(update -> {
+            if (!update.isStale()) {
+                seen.add(Set.copyOf(update.value().values()));
+            }
+        });
 
-        var _ = curator.transaction()
-                .forOperations(
-                        curator.transactionOp().setData().forPath(path, TWO.bytes()),
-                        curator.transactionOp().setData().forPath(path + "/a", TWO.bytes()));
+        for (int i = 1; i <= 100; i++) {
+            var _ = curator.transaction()
+                    .forOperations(
+                            curator.transactionOp().setData().forPath(path, bytes("" + i)),
+                            curator.transactionOp().setData().forPath(path + "/a", bytes("" + i)));
+        }
 
-        Eventually.holds("both have changed", () -> seen.contains(Set.of(TWO)));
-        assertThat(seen).doesNotContain(Set.of(ONE, TWO));
+        Eventually.holds("both have changed", () -> seen.contains(Set.of(ZnodeValue.of("100"))));
+        assertThat(seen).allMatch(values -> values.size() == 1);
+    }
+
+    @Test
+    void aListenerGetsTheChangedZnodesUntilItIsRemoved() throws Exception {
+        put(path + "/a", ONE);
+        var tree = closing(builder(server.address() + path).connect()).watchTree("/");
+        var updates = new LinkedBlockingQueue<View.Update<SortedMap<String, ZnodeValue>>>();
+        var values = new LinkedBlockingQueue<Map<String, ZnodeValue>>();
+        Consumer<View.Update<SortedMap<String, ZnodeValue>>> listener = updates::add;
+        tree.onUpdate(listener);
+        tree.onChange(values::add);
+        assertThat(values.take()).hasSize(2);
+        assertThat(updates.take().changes())
+                .containsExactly(new ZnodeChange(Kind.CREATED, "/", 0), new ZnodeChange(Kind.CREATED, "/a", 0));
+
+        put(path + "/a", ONE);
+        assertThat(updates.take().changes()).containsExactly(new ZnodeChange(Kind.UPDATED, "/a", 1));
+        curator.delete().forPath(path + "/a");
+        var deletion = updates.take();
+        assertThat(deletion.changes()).containsExactly(new ZnodeChange(Kind.DELETED, "/a", 1));
+        assertThat(deletion.previous()).containsEntry("/a", ONE);
+        assertThat(values.take()).as("the same data is no new value").hasSize(1);
+
+        assertThat(tree.removeListener(listener)).isTrue();
+        put(path, TWO);
+        assertThat(values.take()).containsEntry("/", TWO);
+        assertThat(updates).isEmpty();
+        assertThat(tree.removeListener(listener)).isFalse();
+    }
+
+    @Test
+    @Tag("long")
+    void viewsFindWhatHappenedWhileAnAclHidIt() throws Exception {
+        List<ACL> hidden =
+                Arrays.asList(new ACL(ZooDefs.Perms.ALL & ~ZooDefs.Perms.READ, ZooDefs.Ids.ANYONE_ID_UNSAFE));
+        for (String znode : List.of("/a/changed", "/a/deleted", "/election")) {
+            put(path + znode, ONE);
+        }
+        Coordinator coordinator = closing(builder(server.address() + path)
+                .sessionTimeout(Duration.ofSeconds(6))
+                .connect());
+        var tree = coordinator.watchTree("/a");
+        var leader = coordinator.election("/election").observe();
+
+        for (String znode : List.of("/a/changed", "/a/deleted")) {
+            var _ = curator.setACL().withACL(hidden).forPath(path + znode);
+        }
+        curator.delete().forPath(path + "/a/deleted");
+        for (String znode : List.of("/a/changed", "/a/new", "/a/changed/new", "/election/latch-0000000001")) {
+            var _ = curator.create().orSetData().withACL(hidden).forPath(path + znode, TWO.bytes());
+            var _ = curator.setACL().withACL(ZooDefs.Ids.OPEN_ACL_UNSAFE).forPath(path + znode);
+        }
+
+        await(tree, new TreeMap<>(Map.of("/a", EMPTY, "/a/changed", TWO, "/a/new", TWO, "/a/changed/new", TWO)));
+        await(leader, Optional.of("2"));
+        assertThat(coordinator.status().disconnects())
+                .as("a reconnect reads all")
+                .isZero();
     }
 
     @Test

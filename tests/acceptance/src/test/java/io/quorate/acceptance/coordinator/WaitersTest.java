@@ -113,6 +113,77 @@ final class WaitersTest extends OnBothServers {
     }
 
     @Test
+    void aReaderJoinsAWaitingOneUnlessAWriterHasQueuedSince() throws Exception {
+        Lease holder = connect().readWriteLock(path).exclusive().acquire();
+        Lock shared = connect().readWriteLock(path).shared();
+        var early = List.of(shared.acquireAsync(), shared.acquireAsync());
+        // These requests follow those of the readers.
+        assertThat(shared.holder()).isPresent();
+        var writer = connect().readWriteLock(path).exclusive().acquireAsync();
+        awaitContenders(3);
+        var late = shared.acquireAsync();
+
+        holder.close();
+        List<Lease> reading = early.stream().map(CompletableFuture::join).toList();
+        assertThat(shared.holder()).isPresent();
+        assertThat(late).isNotDone();
+        reading.forEach(Lease::close);
+        writer.get().close();
+        late.get().close();
+    }
+
+    @Test
+    void noTurnBeginsOnAZnodeThatAnOperatorHasDeleted() throws Exception {
+        FaultyLink link = link();
+        link.proxy.stall();
+        Lock lock = closing(builder(link.proxy.address()).start()).lock(path);
+        var waiters = Stream.generate(lock::acquireAsync).limit(4).toList();
+        link.proxy.heal();
+        Lease evicted = waiters.getFirst().get();
+        curator.delete().forPath(path + "/" + children(path).getFirst());
+        Lease other = connect().lock(path).acquire();
+
+        evicted.close();
+        other.close();
+
+        for (var waiter : waiters.subList(1, 4)) {
+            try (Lease lease = waiter.get()) {
+                assertThat(lease.fencingToken()).isGreaterThan(other.fencingToken());
+            }
+        }
+    }
+
+    @Test
+    void aTimeoutShorterThanARequestGetsAFreeLockAndNoOther() throws Exception {
+        FaultyLink link = link();
+        Coordinator far = connect(link);
+        link.proxy.delay(Duration.ofMillis(5));
+
+        far.lock(path).acquire(Duration.ofMillis(1)).close();
+        far.election(path).campaign("far", Duration.ofMillis(1)).close();
+        Lease _ = closing(connect().lock(path).acquire());
+        assertThat(far.lock(path).asJavaLock().tryLock(1, TimeUnit.MILLISECONDS))
+                .isFalse();
+        awaitContenders(1);
+    }
+
+    @Test
+    void aJavaLockIsNotUpgradedNorDowngradedAfterALoss() throws Exception {
+        ReadWriteLock lock = connect().readWriteLock(path);
+        ThreadLock read = lock.shared().asJavaLock();
+        ThreadLock write = lock.exclusive().asJavaLock();
+        assertThat(read.tryLock(1, TimeUnit.MINUTES)).isTrue();
+        assertThatExceptionOfType(IllegalMonitorStateException.class).isThrownBy(write::lockInterruptibly);
+        read.unlock();
+
+        assertThat(write.tryLock(1, TimeUnit.MINUTES)).isTrue();
+        curator.delete().forPath(path + "/" + children(path).getFirst());
+        assertThatExceptionOfType(LeaseLostException.class).isThrownBy(read::lock);
+        assertThatExceptionOfType(LeaseLostException.class).isThrownBy(write::unlock);
+        awaitContenders(0);
+    }
+
+    @Test
     void oneOfManyThatTryGetsAFreeLockAndATakenOneCostsNoWrite() throws Exception {
         List<Lock> locks = List.of(connect().lock(path), connect().lock(path));
         var tries = IntStream.range(0, 16)

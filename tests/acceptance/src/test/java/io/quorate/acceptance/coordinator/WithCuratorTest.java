@@ -53,6 +53,25 @@ final class WithCuratorTest extends OnBothServers {
         assertExclusion(ours.shared().visibleToKazoo(), theirs.writeLock(), 2);
     }
 
+    @Test
+    void aWriterWaitsForAHolderThatHasDowngraded() throws Exception {
+        ReadWriteLock ours = connect().readWriteLock(path);
+        var theirs = new InterProcessReadWriteLock(curator, path);
+        for (int i = 0; i < 5; i++) {
+            theirs.writeLock().acquire();
+            var writer = ours.exclusive().acquireAsync();
+            awaitContenders(2);
+            assertThat(ours.exclusive().holder()).isPresent();
+            theirs.readLock().acquire();
+            theirs.writeLock().release();
+
+            assertThat(ours.exclusive().holder()).isPresent();
+            assertThat(writer).isNotDone();
+            theirs.readLock().release();
+            writer.get().close();
+        }
+    }
+
     /// Each side waits for the other, and is woken by its release.
     private void assertExclusion(Lock ours, InterProcessLock theirs, int ownZnodes) throws Exception {
         theirs.acquire();

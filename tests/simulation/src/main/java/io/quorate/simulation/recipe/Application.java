@@ -16,12 +16,13 @@ final class Application {
     private static final int MAX_VIEWS = 3;
 
     /// What the applications of a run use. Few paths give more contention, and many give more mixtures.
-    record Workload(List<String> locks, List<String> services, int threads) {
+    record Workload(List<String> locks, List<String> services, int threads, boolean hasPlainWrites) {
         static Workload of(RandomGenerator random) {
             return new Workload(
                     random.nextBoolean() ? Locks.ALL : List.of(Stage.pick(random, Locks.ALL)),
                     Registrations.SERVICES.subList(0, 1 + random.nextInt(2)),
-                    Stage.pick(random, 1, 1, 2, 6));
+                    Stage.pick(random, 1, 1, 2, 6),
+                    random.nextInt(4) == 0);
         }
     }
 
@@ -35,6 +36,7 @@ final class Application {
     private final RandomGenerator random;
     private final List<LockUser> threads = new ArrayList<>();
     private final List<CheckedView> views = new ArrayList<>();
+    private final @Nullable PlainWriter writer;
     private final List<Attempt> probes = new ArrayList<>();
 
     Application(Stage stage, RecipeClient client, Workload workload, LeaseChecker leases, Registrations registrations) {
@@ -52,6 +54,7 @@ final class Application {
         for (int i = 0; i < workload.threads(); i++) {
             threads.add(new LockUser(stage, leases, client, workload.locks()));
         }
+        writer = workload.hasPlainWrites() ? new PlainWriter(stage, client) : null;
         client.process.afterStep(this::poll);
         client.process.schedule(0, () -> {
             registrant.register(false);
@@ -78,6 +81,10 @@ final class Application {
     }
 
     private void watch() {
+        if (workload.hasPlainWrites() && random.nextBoolean()) {
+            views.add(new CheckedView(stage, client, registrations, Multis.TREE, Mirror.Scope.TREE));
+            return;
+        }
         Mirror.Scope scope =
                 random.nextInt(3) == 0 ? Mirror.Scope.INSTANCES : Stage.pick(random, List.of(Mirror.Scope.values()));
         String path = switch (scope) {
@@ -127,6 +134,9 @@ final class Application {
         threads.forEach(LockUser::poll);
         views.forEach(CheckedView::poll);
         registrant.poll();
+        if (writer != null) {
+            writer.poll();
+        }
         for (String lock : workload.locks()) {
             if (client.hasCaughtUpWith(lock)) {
                 leases.queues.checkNoOrphans(client, lock);

@@ -31,6 +31,9 @@ final class Applications {
         registrations = new Registrations(stage);
         RandomGenerator random = stage.streams.stream("workload");
         workload = Application.Workload.of(random);
+        if (workload.hasPlainWrites()) {
+            new Multis(stage, operator).start();
+        }
         for (int host = Stage.pick(random, 2, 3, 3, 4); host > 0; host--) {
             start(host);
         }

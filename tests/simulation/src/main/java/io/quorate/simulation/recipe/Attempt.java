@@ -4,12 +4,19 @@ import io.quorate.model.SessionId;
 import io.quorate.recipe.Contender;
 import io.quorate.recipe.LockKind;
 import io.quorate.recipe.LockSpec;
+import org.jspecify.annotations.Nullable;
 
 /// One attempt to get a lock, and the lease that may follow, as the application knows it.
 final class Attempt {
     final RecipeClient client;
     final LockSpec lock;
     final Contender contender;
+
+    /// For a downgrade, the lease of the write lock.
+    final @Nullable Attempt writer;
+
+    /// The last committed txn when the attempt began.
+    long beginZxid;
 
     /// The session in which the attempt began.
     final SessionId firstSession;
@@ -38,12 +45,14 @@ final class Attempt {
 
     private final String name;
 
-    Attempt(String name, RecipeClient client, LockSpec lock, boolean waits) {
+    Attempt(String name, RecipeClient client, LockSpec lock, boolean waits, @Nullable Attempt writer) {
+        this.writer = writer;
         this.name = name;
         this.client = client;
         this.lock = lock;
         firstSession = client.sessionId();
-        contender = client.recipes.contend(lock, waits);
+        contender =
+                writer == null ? client.recipes.contend(lock, waits) : client.recipes.downgrade(writer.contender, lock);
     }
 
     void leave() {
@@ -56,7 +65,7 @@ final class Attempt {
     }
 
     boolean excludes(Attempt other) {
-        return lock.path().equals(other.lock.path()) && !(isShared() && other.isShared());
+        return lock.path().equals(other.lock.path()) && !(isShared() && other.isShared()) && other.writer != this;
     }
 
     /// Whether the application has a lease and was not told of its end.

@@ -1,6 +1,7 @@
 package io.quorate.simulation.recipe;
 
 import io.quorate.recipe.Mirror;
+import io.quorate.recipe.SortedZnodes;
 import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.report.InvariantViolation;
 import io.quorate.tree.Znode;
@@ -58,13 +59,16 @@ final class CheckedView implements Mirror.Listener<CheckedView.Child> {
     }
 
     @Override
-    public Child decode(String name, byte @Nullable [] data) {
+    public Child decode(String znode, byte @Nullable [] data, int version) {
+        String name = (Stage.CHROOT + znode).substring(path.length()).replaceFirst("^/", "");
         readAt.put(name, client.seenZxid());
         return new Child(name, Truth.text(data));
     }
 
     @Override
-    public void onChange(List<Child> children, boolean nowStale) {
+    public void onChange(SortedZnodes<Child> znodes, boolean nowStale) {
+        List<Child> children = new ArrayList<>();
+        znodes.forEach(znode -> children.add(znode.value()));
         client.process.note(() -> "SEES " + children + " in " + path + (nowStale ? ", stale" : ""));
         for (Child child : shown) {
             if (isService
@@ -76,6 +80,12 @@ final class CheckedView implements Mirror.Listener<CheckedView.Child> {
         }
         if (children.isEmpty() && !shown.isEmpty() && bridges()) {
             throw Guarantee.R_VIEW_GAP.violation("%s is empty right after a reconnect", this);
+        }
+        if (path.equals(Multis.TREE) && !nowStale && !children.isEmpty()) {
+            if (!Multis.isWhole(children)) {
+                throw Guarantee.R_VIEW.violation("%s shows a part of a multi: %s", this, children);
+            }
+            stage.count(Situation.VIEW_SHOWED_A_MULTI);
         }
         if (nowStale && !stale && !closed) {
             stage.count(Situation.VIEW_BECAME_STALE);

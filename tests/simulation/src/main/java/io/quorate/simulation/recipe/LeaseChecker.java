@@ -6,6 +6,7 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.recipe.LockKind;
 import io.quorate.recipe.LockSpec;
+import io.quorate.recipe.QueueNames;
 import io.quorate.simulation.report.Guarantee;
 import io.quorate.tree.Change;
 import io.quorate.tree.Znode;
@@ -44,6 +45,12 @@ final class LeaseChecker {
     /// The czxids of the znodes that an operator has deleted. Only the guard protects such a lease.
     private final Set<Long> evicted = new HashSet<>();
 
+    /// Those that were deleted before a lease on them was released.
+    private final Set<Long> evictedBeforeRelease = new HashSet<>();
+
+    /// For the czxid of a write znode, that of the read znode with the same number.
+    private final Map<Long, Long> downgrades = new HashMap<>();
+
     LeaseChecker(Stage stage, Predicate<SessionId> isOperator) {
         this.stage = stage;
         this.isOperator = isOperator;
@@ -52,6 +59,16 @@ final class LeaseChecker {
     }
 
     Attempt begin(RecipeClient client, String path, LockKind kind, boolean visibleToKazoo, boolean waits) {
+        return begin(client, path, kind, visibleToKazoo, waits, null);
+    }
+
+    private Attempt begin(
+            RecipeClient client,
+            String path,
+            LockKind kind,
+            boolean visibleToKazoo,
+            boolean waits,
+            @Nullable Attempt writer) {
         String name = client.process + "#" + attempts.size();
         client.process.note(() -> "%s %s %s as %s".formatted(waits ? "ACQUIRES" : "TRIES", kind, path, name));
         // Only waiters with one name pass a znode on.
@@ -61,9 +78,16 @@ final class LeaseChecker {
                 name,
                 client,
                 new LockSpec(path, kind, owner, visibleToKazoo, kind == LockKind.PERMIT ? Locks.PERMITS : 1),
-                waits);
+                waits,
+                writer);
+        attempt.beginZxid = stage.truth.tree().zxid().value();
         attempts.put(name, attempt);
         return attempt;
+    }
+
+    /// As Curator does it: a read znode with the number of the write znode.
+    Attempt downgrade(Attempt writer) {
+        return begin(writer.client, writer.lock.path(), LockKind.READ, writer.lock.visibleToKazoo(), true, writer);
     }
 
     void checkOwner(String name) {
@@ -111,7 +135,14 @@ final class LeaseChecker {
         lease.token = lease.contender.token();
         lease.session = lease.client.sessionId();
         lease.czxid = Objects.requireNonNullElse(createdBy(lease.session).floor(lease.token), 0L);
-        if (lease.czxid != lease.token) {
+        if (lease.writer != null) {
+            lease.czxid = downgrades.getOrDefault(lease.writer.czxid, 0L);
+            stage.count(Situation.LOCK_DOWNGRADED);
+        } else if (lease.czxid != lease.token) {
+            if (evictedBeforeRelease.contains(lease.czxid) && !hasZnode(lease)) {
+                throw Guarantee.R_EXCLUSIVE.violation(
+                        "%s begins on a znode that was deleted under its predecessor", lease);
+            }
             stage.count(Situation.ZNODE_PASSED_ON);
         }
         lease.grantedNanos = process.nanoTime();
@@ -129,7 +160,9 @@ final class LeaseChecker {
             }
         }
         leases.add(lease);
-        queues.checkOrder(lease);
+        if (lease.writer == null) {
+            queues.checkOrder(lease);
+        }
         if (lease.lock.kind() == LockKind.PERMIT) {
             checkPermits();
         }
@@ -174,7 +207,8 @@ final class LeaseChecker {
     }
 
     private void compare(Attempt earlier, Attempt lease) {
-        if (earlier.token == lease.token) {
+        if (earlier.czxid == lease.czxid && lease.isShared()) {
+            queues.checkJoinedInTime(earlier.beginZxid > lease.beginZxid ? earlier : lease);
             stage.count(Situation.READERS_SHARE_A_ZNODE);
         }
         if (!earlier.excludes(lease)) {
@@ -242,6 +276,12 @@ final class LeaseChecker {
             }
             if (change.type() == EventType.CREATED) {
                 createdBy(commit.session()).add(commit.txn().zxid().value());
+                for (Znode other : Objects.requireNonNull(commit.after().find(Truth.parent(change.path())))
+                        .childZnodes()) {
+                    if (QueueNames.number(other.nameString()) == QueueNames.number(change.path())) {
+                        downgrades.put(other.stat().czxid(), commit.txn().zxid().value());
+                    }
+                }
                 queues.checkQueuedOnce(
                         change.path(), Objects.requireNonNull(commit.after().find(change.path())));
             } else if (change.type() == EventType.DATA_CHANGED) {
@@ -258,6 +298,9 @@ final class LeaseChecker {
     private void onDeleted(Truth.Commit commit, String lock, Znode znode) {
         if (isOperator.test(commit.session())) {
             evicted.add(znode.stat().czxid());
+            if (leases.stream().anyMatch(lease -> lease.czxid == znode.stat().czxid() && !lease.left)) {
+                evictedBeforeRelease.add(znode.stat().czxid());
+            }
             queues.onEviction(lock);
         }
         for (Attempt lease : leases) {

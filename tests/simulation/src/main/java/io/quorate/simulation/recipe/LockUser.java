@@ -62,9 +62,33 @@ final class LockUser {
             process.schedule(stage.timeouts(random, 0, random.nextBoolean() ? 0.005 : 1), () -> {
                 if (begun.token == 0 && !begun.left) {
                     stage.count(Situation.WAITER_GAVE_UP);
-                    leave(begun);
+                    giveUp(begun);
                 }
             });
+        }
+    }
+
+    /// As an interrupt does, or a timeout.
+    private void giveUp(Attempt waiter) {
+        if (waiter == attempt && random.nextBoolean()) {
+            waits = false;
+            waiter.contender.stopWaiting();
+        } else {
+            leave(waiter);
+        }
+    }
+
+    private void leaveOrDowngrade(Attempt lease) {
+        if (lease == attempt
+                && lease.lock.kind() == LockKind.WRITE
+                && !stage.isCalm()
+                && client.isOpen()
+                && random.nextBoolean()) {
+            attempt = leases.downgrade(lease);
+            waits = true;
+            lost = false;
+        } else {
+            leave(lease);
         }
     }
 
@@ -90,6 +114,9 @@ final class LockUser {
             rest();
         }
         Attempt current = attempt;
+        if (current != null && current.writer != null && !current.writer.left) {
+            leases.follow(current.writer);
+        }
         if (current != null && current.token != 0) {
             leases.follow(current);
             if (!lost && !current.holds()) {
@@ -104,6 +131,15 @@ final class LockUser {
     }
 
     private void onResult(Attempt current) {
+        if (current.writer != null) {
+            boolean isLost =
+                    !current.writer.holds() && current.contender.result().isCompletedExceptionally();
+            current.writer.leave();
+            if (isLost) {
+                leave(current);
+                return;
+            }
+        }
         if (!Application.resultOf("the attempt " + current, current.contender.result())) {
             if (waits) {
                 throw Guarantee.R_SERVED.violation("%s has stopped waiting by itself", current);
@@ -122,8 +158,9 @@ final class LockUser {
         connectionsAtGrant = client.connections();
         double longest = stage.isCalm() ? 0.02 : Stage.pick(random, List.of(0.02, 0.1, 0.5, 3.0));
         long untilCalmNanos = Math.max(stage.calmAtNanos - stage.now(), 0) + stage.timeoutNanos / 50;
-        process.schedule(Math.min(stage.timeouts(random, 0, longest), untilCalmNanos), () -> leave(current));
-        work = random.nextInt(4) == 0 ? null : new GuardedWork(stage, leases, current);
+        process.schedule(Math.min(stage.timeouts(random, 0, longest), untilCalmNanos), () -> leaveOrDowngrade(current));
+        // After a downgrade, a write of the former lease may still be in flight.
+        work = current.writer != null || random.nextInt(4) == 0 ? null : new GuardedWork(stage, leases, current);
         if (work != null) {
             work.start();
         }

@@ -44,8 +44,19 @@ final class QueueChecker {
                 return;
             }
             if (earlier.waitsFor(lease.client, lease.lock.path())
+                    && earlier.writer == null
                     && !earlier.contender.result().isDone()) {
                 throw Guarantee.R_SERVED.violation("%s overtakes %s", lease, earlier);
+            }
+        }
+    }
+
+    /// The reader shares the znode of an earlier one.
+    void checkJoinedInTime(Attempt reader) {
+        for (Znode other : stage.truth.children(reader.lock.path())) {
+            long czxid = other.stat().czxid();
+            if (other.nameString().contains("__WRIT__") && czxid > reader.czxid && czxid <= reader.beginZxid) {
+                throw Guarantee.R_SERVED.violation("%s overtakes %s", reader, other.nameString());
             }
         }
     }
@@ -60,7 +71,14 @@ final class QueueChecker {
             }
             long waiters =
                     attempts.stream().filter(one -> one.waitsFor(client, path)).count();
-            long allowed = path.equals(Locks.ELECTION) ? waiters : Math.min(waiters, 1);
+            long allowed = path.equals(Locks.ELECTION)
+                    ? waiters
+                    : Math.min(
+                            waiters,
+                            1
+                                    + attempts.stream()
+                                            .filter(one -> one.writer != null && one.waitsFor(client, path))
+                                            .count());
             boolean isOrphan = znode.owner().equals(client.sessionId())
                     ? places.add(czxid) && places.size() > allowed
                     : czxid < sessionZxids.getOrDefault(client.sessionId(), 0L);
@@ -92,8 +110,8 @@ final class QueueChecker {
                 .filter(attempt ->
                         attempt.client == client && attempt.isShared() && attempt.token == 0 && !attempt.left)
                 .count();
-        if (wokenByDeletion.merge(deleted, (int) Math.max(0, woken - readers), Integer::sum) > 2) {
-            throw Guarantee.R_ONE_WAKES.violation("the deletion of %s wakes more than two exclusive waiters", deleted);
+        if (wokenByDeletion.merge(deleted, (int) Math.max(0, woken - readers), Integer::sum) > 1) {
+            throw Guarantee.R_ONE_WAKES.violation("the deletion of %s wakes more than one exclusive waiter", deleted);
         }
     }
 

@@ -298,12 +298,12 @@ final class RecipeClient implements Environment, SimulatedSession.Listener {
     }
 
     @Override
-    public void onEvent(EventType type, String path) {
+    public void onEvent(EventType type, String path, long zxid) {
         report(() -> {
             process.note(() -> "gets the event " + type + " " + path);
             List<Request> sent = new ArrayList<>();
             reaction = sent;
-            recipes.onEvent(type, path);
+            recipes.onEvent(type, path, zxid);
             reaction = null;
             if (type == EventType.DELETED) {
                 tap.onWoken(this, path, sent);

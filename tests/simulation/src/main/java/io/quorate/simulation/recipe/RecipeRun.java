@@ -190,7 +190,7 @@ public final class RecipeRun implements Run {
             awaitLease(waiter);
             if (waiter == waiters.get(2)) {
                 timed.deleteChild(Locks.ALL, znode -> znode.stat().czxid() == waiter.czxid);
-                runFor(2 * stage.timeoutNanos);
+                runFor(seed() % 32 == 1 ? 2 * stage.timeoutNanos : stage.timeoutNanos / 50);
             }
             application.client.process.schedule(0, waiter::leave);
         }

@@ -32,7 +32,7 @@ final class SimulatedSession {
 
         void onExpired();
 
-        void onEvent(EventType type, String path);
+        void onEvent(EventType type, String path, long zxid);
 
         /// The request is about to be written to the connection.
         void onSending(Wire wire, Request request);
@@ -187,9 +187,10 @@ final class SimulatedSession {
         lastReadNanos = process.nanoTime();
         switch (message) {
             case ServerMessage.Handshake(ConnectResponse response) -> onHandshake(open, response);
-            case ServerMessage.Notification(EventType type, String path, Zxid _) -> {
+            case ServerMessage.Notification(EventType type, String path, Zxid zxid) -> {
                 if (watches.fire(type, path)) {
-                    listener.onEvent(type, path);
+                    // ZooKeeper before 3.9 sends no zxid.
+                    listener.onEvent(type, path, stage.streams.seed() % 3 == 0 ? -1 : zxid.value());
                 }
             }
             case ServerMessage.Reply(int xid, Zxid zxid, ErrorCode error, Response body) -> {

@@ -87,6 +87,7 @@ public enum Guarantee {
     R_LOSS,
     R_MARGIN,
     R_NO_ERROR,
+    R_ONCE,
     R_ONE_WAKES,
     R_ORPHAN,
     R_QUIET,

@@ -1,0 +1,169 @@
+package io.quorate.recipe;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Immutable znodes in the order of their paths, as a weight-balanced tree. A changed copy shares all but one branch
+/// with the original, so neither a change nor the difference of two copies visits the whole tree.
+///
+/// @param <T> a decoded znode
+public final class SortedZnodes<T> {
+    /// @param <T> a decoded znode
+    public record Entry<T>(String path, T value, int version, long mzxid, int aversion) {}
+
+    /// @param before null if the znode is new
+    /// @param after null if it is gone
+    /// @param <T> a decoded znode
+    public record Change<T>(
+            String path,
+            @Nullable Entry<T> before,
+            @Nullable Entry<T> after) {
+        public boolean keepsValue() {
+            return before != null && after != null && before.value().equals(after.value());
+        }
+    }
+
+    // The only integer parameters that keep such a tree balanced (Hirai and Yamamoto, 2011).
+    private static final int MAX_RATIO = 3;
+    private static final int SINGLE_ROTATION_RATIO = 2;
+
+    private final SortedZnodes<T> left;
+    private final SortedZnodes<T> right;
+    private final @Nullable Entry<T> entry;
+    private final int size;
+
+    /// Has no znodes.
+    public SortedZnodes() {
+        left = this;
+        right = this;
+        entry = null;
+        size = 0;
+    }
+
+    private SortedZnodes(SortedZnodes<T> left, Entry<T> entry, SortedZnodes<T> right) {
+        this.left = left;
+        this.entry = entry;
+        this.right = right;
+        size = left.size + 1 + right.size;
+    }
+
+    public int size() {
+        return size;
+    }
+
+    private Entry<T> entry() {
+        return Objects.requireNonNull(entry);
+    }
+
+    public Entry<T> get(int index) {
+        Objects.checkIndex(index, size);
+        if (index == left.size) {
+            return entry();
+        }
+        return index < left.size ? left.get(index) : right.get(index - left.size - 1);
+    }
+
+    public @Nullable Entry<T> find(String path) {
+        return subtreeAt(path).entry;
+    }
+
+    /// How many paths are less than `path`.
+    public int rank(String path) {
+        if (entry == null) {
+            return 0;
+        }
+        return path.compareTo(entry.path()) <= 0 ? left.rank(path) : left.size + 1 + right.rank(path);
+    }
+
+    public void forEach(Consumer<Entry<T>> action) {
+        if (entry != null) {
+            left.forEach(action);
+            action.accept(entry);
+            right.forEach(action);
+        }
+    }
+
+    public SortedZnodes<T> with(Entry<T> added) {
+        int order = entry == null ? 0 : added.path().compareTo(entry.path());
+        if (order == 0) {
+            return new SortedZnodes<>(left, added, right);
+        }
+        return order < 0 ? balanced(left.with(added), entry(), right) : balanced(left, entry(), right.with(added));
+    }
+
+    public SortedZnodes<T> without(String path) {
+        int order = entry == null ? 0 : path.compareTo(entry.path());
+        if (order != 0) {
+            return order < 0
+                    ? balanced(left.without(path), entry(), right)
+                    : balanced(left, entry(), right.without(path));
+        }
+        if (right.size == 0) {
+            return left;
+        }
+        Entry<T> next = right.get(0);
+        return balanced(left, next, right.without(next.path()));
+    }
+
+    private int weight() {
+        return size + 1;
+    }
+
+    private static <T> SortedZnodes<T> balanced(SortedZnodes<T> left, Entry<T> entry, SortedZnodes<T> right) {
+        if (right.weight() > MAX_RATIO * left.weight()) {
+            boolean isSingle = right.left.weight() < SINGLE_ROTATION_RATIO * right.right.weight();
+            return new SortedZnodes<>(left, entry, isSingle ? right : right.rotatedRight()).rotatedLeft();
+        }
+        if (left.weight() > MAX_RATIO * right.weight()) {
+            boolean isSingle = left.right.weight() < SINGLE_ROTATION_RATIO * left.left.weight();
+            return new SortedZnodes<>(isSingle ? left : left.rotatedLeft(), entry, right).rotatedRight();
+        }
+        return new SortedZnodes<>(left, entry, right);
+    }
+
+    private SortedZnodes<T> rotatedLeft() {
+        return new SortedZnodes<>(new SortedZnodes<>(left, entry(), right.left), right.entry(), right.right);
+    }
+
+    private SortedZnodes<T> rotatedRight() {
+        return new SortedZnodes<>(left.left, left.entry(), new SortedZnodes<>(left.right, entry(), right));
+    }
+
+    /// The znodes that were created, written or deleted, in the order of their paths.
+    public List<Change<T>> changesSince(SortedZnodes<T> earlier) {
+        List<Change<T>> changes = new ArrayList<>();
+        earlier.forEachNotIn(this, before -> {
+            if (find(before.path()) == null) {
+                changes.add(new Change<>(before.path(), before, null));
+            }
+        });
+        forEachNotIn(earlier, after -> {
+            Entry<T> before = earlier.find(after.path());
+            if (before == null
+                    || before.mzxid() != after.mzxid()
+                    || !before.value().equals(after.value())) {
+                changes.add(new Change<>(after.path(), before, after));
+            }
+        });
+        changes.sort(Comparator.comparing(Change::path));
+        return changes;
+    }
+
+    /// Skips the subtrees that both share.
+    private void forEachNotIn(SortedZnodes<T> other, Consumer<Entry<T>> action) {
+        if (entry != null && !equals(other.subtreeAt(entry.path()))) {
+            left.forEachNotIn(other, action);
+            action.accept(entry);
+            right.forEachNotIn(other, action);
+        }
+    }
+
+    private SortedZnodes<T> subtreeAt(String path) {
+        int order = entry == null ? 0 : path.compareTo(entry.path());
+        return order == 0 ? this : (order < 0 ? left : right).subtreeAt(path);
+    }
+}

@@ -25,6 +25,7 @@
     <module>core</module>
     <module>sasl</module>
     <module>client</module>
+    <module>client/portable</module>
     <module>server</module>
     <module>cli/console</module>
     <module>cli/command</module>
@@ -75,6 +76,7 @@
     <prometheus.version>1.10.0</prometheus.version>
     <opentelemetry.version>1.69.0</opentelemetry.version>
     <jackson.version>2.23.0</jackson.version>
+    <jakarta-annotation.version>2.1.1</jakarta-annotation.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <netty.version>4.2.20.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>

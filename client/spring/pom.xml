@@ -76,6 +76,12 @@
       <version>${shedlock.version}</version>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>jakarta.annotation</groupId>
+      <artifactId>jakarta.annotation-api</artifactId>
+      <version>${jakarta-annotation.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <!-- Without the annotations on Actuator's classes, javac warns. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

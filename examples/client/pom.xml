@@ -12,7 +12,7 @@
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>quorate-client</artifactId>
+      <artifactId>quorate-client-portable</artifactId>
       <version>0.5.0</version>
     </dependency>
   </dependencies>

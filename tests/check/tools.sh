@@ -55,6 +55,12 @@ install_from_conda() (
     as_root install -D -t /usr/local/bin "$work/conda/bin/$2"
 )
 
+# Debian's is too old.
+install_gradle() {
+  have micromamba && as_root "$(command -v micromamba)" create -q -y -p /opt/conda-gradle -c conda-forge gradle >/dev/null &&
+    as_root ln -sf /opt/conda-gradle/bin/gradle /usr/local/bin/gradle
+}
+
 # For the chart's tests.
 install_helm() (
   ! have micromamba || { install_from_conda kubernetes-helm helm; exit; }
@@ -72,7 +78,7 @@ need_helm() {
 }
 
 need_tools() {
-  local packages release
+  local packages release kind=jre
   packages=$(missing_packages "${1:-}" | xargs)
   [ -n "$packages" ] || is_ci || return 0
   if [ -n "$packages" ]; then
@@ -84,7 +90,10 @@ need_tools() {
     [[ $packages != *prometheus* ]] || install_prometheus || die "Prometheus could not be installed."
   fi
   have actionlint || ! have micromamba || install_from_conda actionlint actionlint || say "actionlint could not be installed."
+  [ "${1:-}" != long ] || have gradle || install_gradle || say "Gradle could not be installed: its test is skipped."
+  # The long check also compiles with them.
+  [ "${1:-}" != long ] || kind=jdk
   for release in $(missing_javas "${1:-}"); do
-    install_java "$release" jre || say "Java $release could not be installed: the tests on it are skipped."
+    install_java "$release" "$kind" || say "Java $release could not be installed: the tests on it are skipped."
   done
 }

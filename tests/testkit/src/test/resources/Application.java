@@ -6,7 +6,10 @@ import io.quorate.protocol.client.*;
 import io.quorate.sasl.Login;
 import io.quorate.test.Zk;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /// Uses the client with TLS and SASL, for `OlderJavaTest`. A resource, because it is compiled for Java 11.
@@ -38,6 +41,21 @@ public final class Application {
         }
     }
 
+    private static void takeTurns(Coordinator coordinator) throws Exception {
+        var seen = new CompletableFuture<Integer>();
+        coordinator.znodes().create("/state/turns", ZnodeValue.of(""));
+        coordinator.watchTree("/state").onUpdate(update -> update.changes().stream()
+                .filter(change -> change.version() == 8)
+                .forEach(change -> seen.complete(update.value().get(change.path()).text().length())));
+        for (var turn : Stream.generate(coordinator.lock("/turns")::acquireAsync).limit(8).collect(Collectors.toList())) {
+            try (Lease lease = turn.get()) {
+                coordinator.znodes().update("/state/turns", old -> ZnodeValue.of(old.orElseThrow().text() + "x"));
+            }
+        }
+        System.out.println("turns: " + coordinator.znodes().read("/state/turns").orElseThrow().text());
+        System.out.println("view: " + seen.get());
+    }
+
     private static void useRecipes(ClientSettings settings, Zk zk) throws Exception {
         try (Coordinator coordinator = Coordinator.builder(settings).connect()) {
             coordinator.registry("/services").register("orders", ServiceInstance.of("one", "127.0.0.1", 80));
@@ -45,6 +63,7 @@ public final class Application {
             try (Lease lease = coordinator.lock("/lock").acquire()) {
                 lease.guard().delete("/a");
             }
+            takeTurns(coordinator);
             try (Lease lease = coordinator.election("/election").campaign("me")) {
                 System.out.println("leader: " + coordinator.election("/election").observe().get().orElseThrow());
                 var lost = new CountDownLatch(1);

@@ -23,7 +23,8 @@ import org.springframework.context.SmartLifecycle;
 /// It publishes {@link Granted} and {@link Revoked} in turn, on one thread. Start the leader's work in
 /// a listener for the first, and return. Stop the work in a listener for the second, and return when
 /// it has stopped. If a listener for `Granted` throws an exception, this instance resigns.
-public final class Leadership implements SmartLifecycle, ApplicationContextAware, DisposableBean {
+public sealed class Leadership implements SmartLifecycle, ApplicationContextAware, DisposableBean
+        permits ConfiguredLeadership {
     private static final Log LOG = LogFactory.getLog(Leadership.class);
     private static final long RETRY_SECONDS = 5;
 

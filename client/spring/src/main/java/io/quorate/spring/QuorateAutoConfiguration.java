@@ -25,7 +25,6 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.env.Environment;
 
 /// Creates a {@link Coordinator} from the properties `quorate.*`, and the beans that use it. An
 /// application's own coordinator, registry, metrics or lock provider takes precedence.
@@ -50,12 +49,14 @@ public final class QuorateAutoConfiguration {
 
     @Bean
     @ConditionalOnProperty("quorate.leadership.path")
-    Leadership quorateLeadership(Coordinator coordinator, QuorateProperties properties) {
+    ConfiguredLeadership quorateLeadership(Coordinator coordinator, QuorateProperties properties) {
         String id = Objects.requireNonNullElseGet(
                 properties.leadership().id(),
                 () -> ManagementFactory.getRuntimeMXBean().getName());
         return QuorateProperties.convert(
-                "leadership.path", properties.leadership().path(), path -> new Leadership(coordinator, path, id));
+                "leadership.path",
+                properties.leadership().path(),
+                path -> new ConfiguredLeadership(coordinator, path, id));
     }
 
     @Bean
@@ -67,8 +68,9 @@ public final class QuorateAutoConfiguration {
 
     @Bean
     @ConditionalOnProperty("quorate.registry.path")
-    SelfRegistration quorateRegistration(Registry registry, QuorateProperties properties, Environment environment) {
-        return new SelfRegistration(registry, properties, environment);
+    SelfRegistration quorateRegistration(
+            Registry registry, QuorateProperties properties, ConfigurableApplicationContext context) {
+        return new SelfRegistration(registry, properties, context);
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -22,7 +22,7 @@ import org.springframework.boot.ssl.SslBundles;
 
 /// The properties `quorate.*`. IDEs show the texts of the parameters.
 ///
-/// @param servers Connect string, such as zk1:2181,zk2:2181/app. Required.
+/// @param servers Connect string, such as zk1:2181,zk2:2181/app, or a list of its parts. Required.
 /// @param sessionTimeout How long the leases and registrations of a dead process remain.
 /// @param requestTimeout How long a registration, a new view or a guarded write waits for the servers.
 /// @param connectTimeout How long the start waits for a server.
@@ -31,7 +31,7 @@ import org.springframework.boot.ssl.SslBundles;
 /// @param acl ACL of created znodes, as entries scheme:id:permissions. Use auth::cdrwa for the own identity.
 @ConfigurationProperties("quorate")
 record QuorateProperties(
-        @Nullable String servers,
+        @Nullable List<String> servers,
         @DefaultValue("30s") Duration sessionTimeout,
         @DefaultValue("30s") Duration requestTimeout,
         @DefaultValue("30s") Duration connectTimeout,
@@ -71,7 +71,8 @@ record QuorateProperties(
     private static final Pattern ACL_ENTRY = Pattern.compile("([^:]+):(.*):([cdrwa]+)");
 
     Coordinator.Builder builder(Supplier<SslBundles> bundles) {
-        ClientSettings plain = ClientSettings.of(convert("servers", servers, ConnectString::parse));
+        ClientSettings plain = ClientSettings.of(
+                convert("servers", servers == null ? null : String.join(",", servers), ConnectString::parse));
         ClientSettings settings = convert("request-timeout", requestTimeout, timeout -> {
             if (timeout.toMillis() <= 0) {
                 throw new IllegalArgumentException("a timeout must be at least 1 ms");
@@ -82,7 +83,7 @@ record QuorateProperties(
             SSLContext context = convert("ssl.bundle", ssl.bundle(), name -> BundleContext.of(bundles.get(), name));
             settings = settings.withTls(new Tls(context, ssl.verifyHostname()));
         }
-        Coordinator.Builder builder = Coordinator.builder(settings);
+        Coordinator.Builder builder = Coordinator.builder(settings).waitForFirstConnection(waitForConnection);
         convert("session-timeout", sessionTimeout, builder::sessionTimeout);
         convert("connect-timeout", connectTimeout, builder::connectTimeout);
         convert(

@@ -10,12 +10,16 @@ import java.util.concurrent.FutureTask;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.env.Environment;
 
-/// Keeps this instance in the registry. In the default phase, it starts after the web server and
-/// stops before it.
-final class SelfRegistration implements SmartLifecycle {
+/// Keeps this instance in the registry while it is ready for traffic. In the default phase, it starts after the web
+/// server and stops before it.
+final class SelfRegistration implements SmartLifecycle, ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
     private static final Log LOG = LogFactory.getLog(SelfRegistration.class);
     private static final long RETRY_MILLIS = 5000;
 
@@ -23,17 +27,27 @@ final class SelfRegistration implements SmartLifecycle {
     private final QuorateProperties properties;
     private final Environment environment;
 
-    /// Null while stopped.
-    private volatile @Nullable Runnable deregister;
+    private final ApplicationContext context;
 
-    SelfRegistration(Registry registry, QuorateProperties properties, Environment environment) {
+    // Guarded by this.
+    private boolean isReady;
+    private boolean wasRegistered;
+    private @Nullable Runnable deregister;
+
+    /// Null while stopped.
+    private volatile @Nullable Runnable register;
+
+    SelfRegistration(Registry registry, QuorateProperties properties, ApplicationContext context) {
         this.registry = registry;
         this.properties = properties;
-        this.environment = environment;
+        this.environment = context.getEnvironment();
+        this.context = context;
+        // Only a context of SpringApplication has this bean, and is told when it is ready.
+        this.isReady = !context.containsLocalBean("springApplicationArguments");
     }
 
     @Override
-    public void start() {
+    public synchronized void start() {
         QuorateProperties.Instance wanted = properties.registry();
         String service =
                 wanted.service() != null ? wanted.service() : environment.getProperty("spring.application.name");
@@ -50,7 +64,39 @@ final class SelfRegistration implements SmartLifecycle {
         String address = wanted.address() != null ? wanted.address() : ownAddress();
         // With the same id, a restarted instance replaces its entry.
         ServiceInstance instance = ServiceInstance.of(address + ":" + port, address, port);
-        if (properties.waitForConnection()) {
+        register = () -> register(service, instance);
+        update();
+    }
+
+    @Override
+    public synchronized void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {
+        // The events of child contexts arrive here too.
+        if (!(event.getSource() instanceof ApplicationContext source) || source.equals(context)) {
+            isReady = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
+            update();
+        }
+    }
+
+    @Override
+    public boolean supportsAsyncExecution() {
+        return false;
+    }
+
+    private void update() {
+        Runnable wanted = isReady ? register : null;
+        Runnable undo = deregister;
+        if (wanted != null && undo == null) {
+            wanted.run();
+            wasRegistered = true;
+        } else if (wanted == null && undo != null) {
+            deregister = null;
+            undo.run();
+        }
+    }
+
+    /// Only the start of the application may fail for this.
+    private void register(String service, ServiceInstance instance) {
+        if (properties.waitForConnection() && !wasRegistered) {
             try {
                 deregister = registry.register(service, instance)::close;
             } catch (InterruptedException e) {
@@ -105,16 +151,14 @@ final class SelfRegistration implements SmartLifecycle {
     }
 
     @Override
-    public void stop() {
-        Runnable action = deregister;
-        deregister = null;
-        if (action != null) {
-            action.run();
-        }
+    public synchronized void stop() {
+        register = null;
+        wasRegistered = false;
+        update();
     }
 
     @Override
     public boolean isRunning() {
-        return deregister != null;
+        return register != null;
     }
 }

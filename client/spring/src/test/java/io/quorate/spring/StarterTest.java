@@ -12,6 +12,7 @@ import io.quorate.client.Lease;
 import io.quorate.client.Registry;
 import io.quorate.client.ServiceInstance;
 import io.quorate.client.View;
+import io.quorate.client.ZnodeValue;
 import io.quorate.harness.Eventually;
 import io.quorate.micrometer.CoordinatorMetrics;
 import io.quorate.shedlock.QuorateLockProvider;
@@ -41,9 +42,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.Banner;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfiguration;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
@@ -196,7 +202,11 @@ final class StarterTest {
                 Eventually.passes(
                         "the cause",
                         () -> assertThat(health.health().toString()).contains("DOWN", "refused"));
+                var settings = context.getBean(Coordinator.class).watchTree("/services");
+                assertThat(settings.isStale()).isTrue();
+                var _ = context.getBean(Registry.class).register("admin", ServiceInstance.of("a", "host", 1));
                 late.restart();
+                Eventually.holds("both catch up", () -> settings.get().containsKey("/services/admin/a"));
                 awaitEvents("granted");
                 assertThat(health.health().toString()).startsWith("UP");
                 View<List<ServiceInstance>> shops =
@@ -211,6 +221,62 @@ final class StarterTest {
                                 .isEmpty());
             });
         }
+    }
+
+    @Test
+    void anInstanceIsRegisteredOnlyWhileItIsReady() throws InterruptedException {
+        ApplicationRunner warmUp =
+                _ -> events.add("warming up with " + other.znodes().list("/services/shop"));
+        var application = new SpringApplicationBuilder(QuorateAutoConfiguration.class)
+                .initializers(context -> context.getBeanFactory().registerSingleton("warmUp", warmUp))
+                .bannerMode(Banner.Mode.OFF)
+                .properties(
+                        "quorate.servers=" + servers,
+                        "quorate.registry.path=/services",
+                        "quorate.registry.port=80",
+                        "server.address=127.0.0.1",
+                        "spring.application.name=shop");
+        try (var context = application.run()) {
+            assertThat(events).containsExactly("warming up with []");
+            assertThat(other.znodes().list("/services/shop")).hasSize(1);
+
+            AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
+            Eventually.holds(
+                    "it has left", () -> other.znodes().list("/services/shop").isEmpty());
+            AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
+            Eventually.holds(
+                    "it is back", () -> other.znodes().list("/services/shop").size() == 1);
+        }
+    }
+
+    @Test
+    void theServersMayBeAList() {
+        new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(QuorateAutoConfiguration.class))
+                .withPropertyValues("quorate.servers[0]=" + ZK.connectString(), "quorate.servers[1]=" + servers)
+                .run(context -> {
+                    context.getBean(Coordinator.class).znodes().set("/a", ZnodeValue.of(""));
+                    assertThat(other.znodes().list("/")).containsExactly("a");
+                });
+    }
+
+    record Leaders(Leadership byType, Leadership reports) {}
+
+    @ParameterizedTest
+    @CsvSource({"false, quorateLeadership", "true, reports"})
+    void aSecondLeadershipIsInjectedOnlyWhereItIsChosen(boolean isPrimary, String byType) {
+        service.withBean(Leaders.class)
+                .withBean(
+                        "reports",
+                        Leadership.class,
+                        () -> new Leadership(other, "/reports", "id"),
+                        bean -> bean.setPrimary(isPrimary))
+                .run(context -> {
+                    assertThat(context.getBean(Leaders.class).byType())
+                            .isSameAs(context.getBean(byType))
+                            .isSameAs(context.getBean(Leadership.class));
+                    assertThat(context.getBean(Leaders.class).reports()).isSameAs(context.getBean("reports"));
+                });
     }
 
     @Test

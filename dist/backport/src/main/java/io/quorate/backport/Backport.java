@@ -15,9 +15,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Turns a module's classes into the content of a multi-release jar. All files stay as they are, for
-/// programs that shade it. A class of a listed package also gets a version for Java 11, which its
-/// original overrides again from 21 on. Records and sealed types get one for Java 17, too.
+/// Turns a module's classes into the content of a multi-release jar. A class of a listed package gets a version for
+/// Java 11, which its original overrides from 21 on. Records and sealed types get one for Java 17, too. The root has
+/// what Java 17 uses, for programs that shade the jar.
 public final class Backport {
     private Backport() {}
 
@@ -60,12 +60,14 @@ public final class Backport {
                 byte[] derived = writer.transformClass(original, new Downgrade(original, ClassFile.JAVA_11_VERSION));
                 errors.addAll(library.check(writer.parse(derived)));
                 content.put("META-INF/versions/11/" + name, derived);
+                content.put(name, derived);
                 if (original.findAttribute(Attributes.record()).isPresent()
                         || original.findAttribute(Attributes.permittedSubclasses())
                                 .isPresent()) {
-                    content.put(
-                            "META-INF/versions/17/" + name,
-                            writer.transformClass(original, new Downgrade(original, ClassFile.JAVA_17_VERSION)));
+                    byte[] forJava17 =
+                            writer.transformClass(original, new Downgrade(original, ClassFile.JAVA_17_VERSION));
+                    content.put("META-INF/versions/17/" + name, forJava17);
+                    content.put(name, forJava17);
                 }
             });
         }

@@ -15,9 +15,12 @@ final class ExampleProjects {
     /// in the user's repository.
     static void install(Path repository) throws IOException {
         String version = Archive.file().getFileName().toString().replaceAll("^quorate-|.tar.gz$", "");
-        for (String module : List.of("", "core", "sasl", "client", "client/spring")) {
-            String artifact =
-                    module.isEmpty() ? "quorate" : "quorate-" + module.replace("client/spring", "spring-boot-starter");
+        for (String module : List.of("", "core", "sasl", "client", "client/portable", "client/spring")) {
+            String artifact = module.isEmpty()
+                    ? "quorate"
+                    : "quorate-"
+                            + module.replace("client/spring", "spring-boot-starter")
+                                    .replace('/', '-');
             String name = artifact + "-" + version;
             Path folder = Files.createDirectories(repository.resolve(Path.of("io/quorate", artifact, version)));
             Files.copy(Archive.CHECKOUT.resolve(module).resolve("pom.xml"), folder.resolve(name + ".pom"));

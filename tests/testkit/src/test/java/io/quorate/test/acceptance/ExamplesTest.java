@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ExamplesTest {
 
     private static final Path JAVA = Path.of(System.getProperty("java.home"));
-    private static final Path INSTALLED = Path.of(System.getProperty("examples.repository"), "io/quorate");
     private static final boolean LONG = Boolean.getBoolean("tests.long");
 
     private static final List<Integer> RELEASES = LONG ? List.of(17, 21, 25) : List.of(17);
@@ -60,7 +58,7 @@ final class ExamplesTest {
                   <modules>%s</modules>
                 </project>
                 """.formatted(String.join("", modules)));
-        log = Programs.run(folder, maven());
+        log = Programs.run(folder, Maven.command(JAVA, "test"));
     }
 
     @ParameterizedTest
@@ -84,12 +82,12 @@ final class ExamplesTest {
         String source =
                 Files.readString(Path.of("../../examples/testcontainers/src/test/java/example/ContainerTest.java"));
         String version = source.replaceFirst("(?s).*\"quorate:([^\"]+).*", "$1");
-        assertThat(INSTALLED.resolve("quorate-test").resolve(version)).isDirectory();
+        assertThat(Maven.INSTALLED.resolve("quorate-test").resolve(version)).isDirectory();
     }
 
     @Test
     void theServersClassesAreNotOnTheClassPath() throws IOException {
-        try (Stream<Path> files = Files.walk(INSTALLED.resolve("quorate-test-server"));
+        try (Stream<Path> files = Files.walk(Maven.INSTALLED.resolve("quorate-test-server"));
                 var jar = new JarFile(files.filter(file -> file.toString().matches(".*\\d\\.jar"))
                         .findFirst()
                         .orElseThrow()
@@ -126,43 +124,5 @@ final class ExamplesTest {
             }
         }
         return "<module>" + name + "</module>";
-    }
-
-    private static ProcessBuilder maven() throws IOException {
-        var maven = new ProcessBuilder(
-                System.getProperty("examples.maven"),
-                "-B",
-                "-ntp",
-                "-Dmaven.repo.local=" + repository(),
-                "-DargLine=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn128m",
-                "test");
-        String options = System.getenv().getOrDefault("MAVEN_OPTS", "");
-        String collector = options.matches(".*-XX:\\+Use\\w+GC.*") ? "" : " -XX:+UseSerialGC -Xmn256m";
-        maven.environment().put("MAVEN_OPTS", options + collector + " -XX:TieredStopAtLevel=1");
-        maven.environment().put("JAVA_HOME", JAVA.toString());
-        return maven;
-    }
-
-    /// Links to the user's local repository, except that `io.quorate` leads to the artifacts of this build. So
-    /// libraries are downloaded once, and nothing is installed in the user's repository.
-    private static Path repository() throws IOException {
-        Path users = Path.of(System.getProperty("examples.userRepository"));
-        Path links = Path.of("target/linked-repository").toAbsolutePath();
-        link(Files.createDirectories(links.resolve("io")), List.of(INSTALLED));
-        for (String group : List.of("", "io")) {
-            try (Stream<Path> entries = Files.list(users.resolve(group))) {
-                link(links.resolve(group), entries.toList());
-            }
-        }
-        return links;
-    }
-
-    private static void link(Path folder, List<Path> targets) throws IOException {
-        for (Path target : targets) {
-            Path link = folder.resolve(target.getFileName());
-            if (!Files.exists(link, LinkOption.NOFOLLOW_LINKS)) {
-                Files.createSymbolicLink(link, target);
-            }
-        }
     }
 }

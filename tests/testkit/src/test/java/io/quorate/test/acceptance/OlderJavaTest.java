@@ -61,12 +61,9 @@ final class OlderJavaTest {
     void theRootOfTheJarHasTheRecords() throws Exception {
         try (var core = new ZipFile(jar("core", "core"));
                 InputStream in = core.getInputStream(core.getEntry("io/quorate/model/Stat.class"))) {
-            assertThat(ClassFile.of()
-                            .parse(in.readAllBytes())
-                            .superclass()
-                            .orElseThrow()
-                            .asInternalName())
-                    .isEqualTo("java/lang/Record");
+            var stat = ClassFile.of().parse(in.readAllBytes());
+            assertThat(stat.majorVersion()).isEqualTo(ClassFile.JAVA_17_VERSION);
+            assertThat(stat.superclass().orElseThrow().asInternalName()).isEqualTo("java/lang/Record");
         }
     }
 
@@ -106,7 +103,9 @@ final class OlderJavaTest {
                         "same hash: true",
                         "Check[path=/a, version=1]",
                         "instance: one",
-                        "leader: me");
+                        "leader: me",
+                        "turns: xxxxxxxx",
+                        "view: 8");
         return output;
     }
 

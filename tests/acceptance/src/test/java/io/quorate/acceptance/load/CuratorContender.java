@@ -3,6 +3,7 @@ package io.quorate.acceptance.load;
 import io.quorate.acceptance.harness.Worker;
 import io.quorate.harness.Eventually;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -12,6 +13,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.api.transaction.CuratorOp;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
+import org.apache.curator.framework.recipes.locks.StandardLockInternalsDriver;
 import org.apache.curator.framework.state.ConnectionState;
 import org.apache.curator.retry.RetryForever;
 import org.apache.curator.utils.DefaultZookeeperFactory;
@@ -32,7 +34,14 @@ public final class CuratorContender implements AutoCloseable {
 
     private final class Mutex extends InterProcessMutex {
         Mutex() {
-            super(client, Hold.LOCK);
+            super(client, Hold.LOCK, new StandardLockInternalsDriver() {
+                @Override
+                public String createsTheLock(CuratorFramework curator, String path, byte[] data) throws Exception {
+                    // Under repeated connection losses, Curator's protected create can return null.
+                    return Optional.ofNullable(super.createsTheLock(curator, path, data))
+                            .orElseThrow(KeeperException.ConnectionLossException::new);
+                }
+            });
         }
 
         String znode() {

@@ -99,6 +99,7 @@ final class ApiListing {
             } else {
                 today.stream()
                         .filter(restriction -> !restrictions.contains(restriction))
+                        .filter(restriction -> !(restriction.equals("sealed") && restrictions.contains("final")))
                         .forEach(restriction -> breaks.add(element + " is now " + restriction));
             }
         });

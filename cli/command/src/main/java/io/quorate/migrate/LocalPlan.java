@@ -1,5 +1,7 @@
 package io.quorate.migrate;
 
+import static io.quorate.migrate.OperatorCommands.quoted;
+
 import io.quorate.command.CommandException;
 import io.quorate.command.ServerOption;
 import io.quorate.installation.ConfiguredServer;
@@ -26,7 +28,7 @@ final class LocalPlan {
 
     private LocalPlan() {}
 
-    /// @param apacheHome directory with Apache's `bin/zkServer.sh`; null if there is no way back
+    /// @param apacheHome the directory of ZooKeeper or Kafka; null if there is no way back
     /// @param tls whether the servers are asked with TLS
     static MigrationPlan of(List<Path> configs, @Nullable Path apacheHome, boolean tls) {
         List<Planned> servers = new ArrayList<>();
@@ -40,12 +42,24 @@ final class LocalPlan {
             commands.put(before + "quorate.stop", END_PROCESS);
             commands.put(before + "quorate.start", quorateStart(file));
             if (apacheHome != null) {
-                commands.put(
-                        before + "apache.start",
-                        quoted(apacheHome.resolve("bin/zkServer.sh")) + " start " + quoted(file));
+                addApacheCommands(before, apacheHome, file, commands);
             }
         }
         return new MigrationPlan(servers, commands);
+    }
+
+    private static void addApacheCommands(String prefix, Path home, Path file, Map<String, String> commands) {
+        Path script = home.resolve("bin/zkServer.sh");
+        Path ofKafka = home.resolve("bin/zookeeper-server-start.sh");
+        if (!Files.exists(script) && Files.isExecutable(ofKafka)) {
+            commands.put(prefix + "apache.start", quoted(ofKafka) + " -daemon " + quoted(file));
+            commands.put(
+                    "apache.version",
+                    quoted(home.resolve("bin/kafka-run-class.sh")) + " org.apache.zookeeper.version.VersionInfoMain");
+        } else {
+            commands.put(prefix + "apache.start", quoted(script) + " start " + quoted(file));
+            commands.put("apache.version", quoted(script) + " version " + quoted(file));
+        }
     }
 
     private static Planned planned(Path file, boolean tls) {
@@ -96,9 +110,5 @@ final class LocalPlan {
         String command = System.getProperty("quorate.command", "quorate");
         return "nohup " + quoted(Path.of(command)) + " server " + quoted(file) + " >> "
                 + quoted(directory.resolve("quorate.out")) + " 2>&1 < /dev/null &";
-    }
-
-    private static String quoted(Path path) {
-        return "'" + path.toString().replace("'", "'\\''") + "'";
     }
 }

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -32,64 +31,11 @@ record MachineCheck(MigrationPlan plan, Direction direction, EnsembleStatus ense
             + " timeout 3 bash -c \"exec 3<>/dev/tcp/$port\" 2>/dev/null || echo \"misses $port\"; done; true";
 
     void examine() throws IOException, InterruptedException {
-        if (plan.isLocal()) {
-            // All servers are on this machine.
-            return;
-        }
-        versions();
-        clocksAndPorts();
-    }
-
-    // ---- what is installed
-
-    private void versions() throws IOException, InterruptedException {
-        List<String> unasked = new ArrayList<>();
-        for (Planned server : plan.servers()) {
-            String command = plan.command(server, direction.version());
-            if (direction.isDone(ensemble.of(server))) {
-                continue;
-            }
-            if (command == null) {
-                unasked.add(ensemble.of(server)
-                        .environment("java.version")
-                        .map(java -> server.name() + ", on Java " + java)
-                        .orElse(server.name()));
-            } else {
-                version(server, OperatorCommands.ask(command, TIMEOUT));
-            }
-        }
-        if (!unasked.isEmpty()) {
-            findings.note(
-                    "the plan",
-                    "Nobody has looked whether " + direction.toName() + " is installed and finds " + direction.java()
-                            + " on the machines of " + String.join("; ", unasked) + ".",
-                    "Add to the plan: " + direction.version() + "=" + PlanDraft.script(direction.toWord())
-                            + " version");
+        new CommandCheck(plan, direction, ensemble, findings).examine();
+        if (!plan.isLocal()) {
+            clocksAndPorts();
         }
     }
-
-    private void version(Planned server, OperatorCommands.Output output) {
-        String last = last(output);
-        boolean isQuorate =
-                String.join(" ", output.lines()).toLowerCase(Locale.ROOT).contains("quorate");
-        if (output.exitCode() != 0) {
-            findings.error(
-                    server.name(),
-                    "What is to be started there does not run: it said '" + last + "'.",
-                    "Install " + direction.toName() + " and " + direction.java() + " there.");
-        } else if (isQuorate != (direction == Direction.TO_QUORATE)) {
-            findings.error(
-                    server.name(),
-                    "What is to be started there is not " + direction.toName() + ": it said '" + last + "'.",
-                    "Correct the plan.");
-        }
-    }
-
-    private static String last(OperatorCommands.Output output) {
-        return output.lines().isEmpty() ? "nothing" : output.lines().getLast();
-    }
-
-    // ---- clocks and ports
 
     private void clocksAndPorts() throws IOException, InterruptedException {
         Map<String, Duration> ahead = new TreeMap<>();
@@ -110,7 +56,7 @@ record MachineCheck(MigrationPlan plan, Direction direction, EnsembleStatus ense
             if (time.isEmpty()) {
                 findings.warning(
                         server.name(),
-                        "'" + shell + "' does not get there: it said '" + last(output) + "'.",
+                        "'" + shell + "' does not get there: it said '" + output.lastLine() + "'.",
                         "Correct the plan.");
                 continue;
             }

@@ -54,7 +54,7 @@ public final class MigrateCommand extends Subcommand {
     @Option(
             names = "--apache",
             paramLabel = "DIR",
-            description = "With --local: the directory with Apache's bin/zkServer.sh, to go back.")
+            description = "With --local: the directory of Apache ZooKeeper or of Kafka 3, to go back.")
     private @Nullable Path apache;
 
     @Option(

@@ -23,7 +23,16 @@ record OperatorCommands(Consumer<String> say) {
     private static final int STILL_RUNNING = -1;
 
     /// The exit code and the output of a command.
-    record Output(int exitCode, List<String> lines) {}
+    record Output(int exitCode, List<String> lines) {
+        String lastLine() {
+            return lines.isEmpty() ? "nothing" : lines.getLast();
+        }
+    }
+
+    /// One word for a shell.
+    static String quoted(Object word) {
+        return "'" + word.toString().replace("'", "'\\''") + "'";
+    }
 
     /// Blocks until the command has ended. Its background processes continue.
     void run(MigrationPlan.Planned server, String command) throws MigrationAborted, IOException, InterruptedException {

@@ -179,12 +179,11 @@ record PreflightCheck(MigrationPlan plan, Direction direction, EnsembleStatus en
                         server.name(),
                         "It is Apache ZooKeeper " + version + ", which is not supported in one ensemble with Quorate.",
                         "Upgrade all servers to the newest 3.9 first.");
-            } else if (server.isApacheBefore("3.9.4")) {
+            } else if (server.isApacheBefore("3.8.0")) {
                 findings.warning(
                         server.name(),
-                        "It is Apache ZooKeeper " + version
-                                + "; mixed ensembles are tested with 3.8.6, 3.9.7 and 3.10.0.",
-                        "Upgrade all servers to the newest 3.9 first: since 3.9.4 they notice holes in logs.");
+                        "It is Apache ZooKeeper " + version + "; most tests of mixed ensembles run 3.8, 3.9 and 3.10.",
+                        "You can continue. If you cannot upgrade it, try the migration on a copy first.");
             }
         }
     }

@@ -98,4 +98,24 @@ final class MachineCheckTest {
         assertThat(found("shell=echo no route to host #\nquorate.version=echo Quorate\n", closed.getLocalPort()))
                 .contains("'echo no route to host #' does not get there: it said 'no route to host'.");
     }
+
+    @Test
+    void theCommandsOfBothDirectionsAreCheckedAndNotRun() throws Exception {
+        Path mark = temporary.resolve("mark");
+        String plan = """
+                shell=bash -c
+                apache.stop=touch %s
+                apache.start=bash -c /opt/zokeeper/bin/zkServer.sh start
+                apache.version=echo no Java; exit 1
+                quorate.stop=sytemctl stop quorate
+                quorate.start=echo 'unfinished
+                """.formatted(mark);
+
+        assertThat(found(plan, election.getLocalPort()))
+                .contains("apache.start runs /opt/zokeeper/bin/zkServer.sh, which is not a program there.")
+                .contains("quorate.stop runs sytemctl, which is not a program on this machine.")
+                .contains("quorate.start is not a valid command", "What the way back starts there does not run")
+                .doesNotContain("apache.stop");
+        assertThat(mark).doesNotExist();
+    }
 }

@@ -78,7 +78,7 @@ record ServerHealthCheck(RunningServer server, Findings.Place findings) {
             findings.note(
                     "It is Apache ZooKeeper " + server.version().orElseThrow()
                             + "; 3.9.4 notices holes in logs that older ones pass on.",
-                    "Upgrade it, in any case before it is in one ensemble with Quorate.");
+                    "Upgrade it if you can. If it came with Kafka, HBase or Solr, migrate it as it is, after 'quorate doctor' has checked its files on its machine.");
         }
     }
 }

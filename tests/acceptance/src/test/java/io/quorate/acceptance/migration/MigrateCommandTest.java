@@ -128,6 +128,9 @@ final class MigrateCommandTest extends OnTestbed {
         List<Path> configs = ensemble.members().stream().map(Member::config).toList();
         try {
             assertThat(migrate("--local", "--yes", configs).succeeded()).endsWith("Done: all 2 servers are Quorate.\n");
+            assertThat(migrate("--local", "--back", "--yes", "--apache", testbed.directory(), configs)
+                            .out())
+                    .contains("Give --apache the directory", "Nothing was changed.");
             for (Member member : ensemble.members()) {
                 assertThat(isQuorate(member)).isTrue();
             }

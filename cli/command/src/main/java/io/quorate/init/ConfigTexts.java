@@ -57,7 +57,7 @@ final class ConfigTexts {
                         self.name(),
                         escaped(settings.dataDirectory(self)),
                         members(settings, self, voters),
-                        addresses(self),
+                        clientPort(settings, self) + addresses(self),
                         settings.superDigest(),
                         settings.port(Port.METRICS),
                         settings.port(Port.ADMIN),
@@ -69,6 +69,12 @@ final class ConfigTexts {
                 voters.stream().map(host -> settings.serverLine(host, true)).collect(Collectors.joining("\n"));
         // As voters in their own lists, new servers could form a quorum among themselves.
         return voters.contains(self) ? lines : lines + "\n" + settings.serverLine(self, false);
+    }
+
+    private static String clientPort(Settings settings, Host self) {
+        String key = settings.secure() ? "secureClientPort" : "clientPort";
+        String address = self.isLoopback() ? key + "Address=" + self.name() + "\n" : "";
+        return settings.unlistedClientPorts() ? key + "=" + settings.clientPort() + "\n" + address : "";
     }
 
     private static String addresses(Host self) {

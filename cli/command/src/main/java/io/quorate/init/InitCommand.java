@@ -47,6 +47,12 @@ public final class InitCommand extends Subcommand {
     @Option(names = "--secure", description = "TLS on all connections, and a certificate for each client.")
     private boolean secure;
 
+    @Option(
+            names = "--unlisted-client-ports",
+            description =
+                    "Keep the client ports out of /zookeeper/config, so that Curator keeps its connect string and chroot.")
+    private boolean unlistedClientPorts;
+
     @Option(names = "--dir", paramLabel = "DIR", description = "The directory to write (default: ensemble).")
     private Path directory = Path.of("ensemble");
 
@@ -157,6 +163,7 @@ public final class InitCommand extends Subcommand {
         String credentials = "super:" + PrivateFiles.newSecret();
         Settings settings = new Settings(
                 secure,
+                unlistedClientPorts,
                 config,
                 data,
                 portOffset,
@@ -170,7 +177,8 @@ public final class InitCommand extends Subcommand {
 
     private List<String> change(Path root, Instant now)
             throws IOException, GeneralSecurityException, InterruptedException {
-        for (String option : List.of("--secure", "--config-dir", "--data-dir", "--port-offset")) {
+        for (String option :
+                List.of("--secure", "--unlisted-client-ports", "--config-dir", "--data-dir", "--port-offset")) {
             if (commandLine().getParseResult().hasMatchedOption(option)) {
                 throw new CommandException(option + " is for a new ensemble. Later runs keep what the first one set.");
             }

@@ -33,6 +33,12 @@ record Instructions(Path root, Settings settings, Instant now) {
         } else {
             lines.add("Without --secure, anybody who reaches the ports can read and change znodes, and join as a"
                     + " server.");
+            if (!settings.unlistedClientPorts()) {
+                lines.add(
+                        "Warning: with these files, Curator 5.5 and older drop their chroot after a session has expired.");
+                lines.add(
+                        "A lock can then have two holders. For such clients, as in HBase 2.6, use --unlisted-client-ports.");
+            }
         }
         lines.add("");
         lines.addAll(installation(hosts));

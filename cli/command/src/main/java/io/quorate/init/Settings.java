@@ -14,12 +14,19 @@ import java.util.stream.Collectors;
 
 /// What all hosts of an ensemble have in common. It is kept in a file, for hosts and clients that are added later.
 ///
+/// @param unlistedClientPorts whether the lines of the servers lack their client addresses
 /// @param configPattern the directory of `zoo.cfg` on the hosts; may contain {@link #HOST}
 /// @param dataPattern the same for `dataDir`
 /// @param days how long certificates are valid
 /// @param superDigest the super user's name and the hash of its password
 record Settings(
-        boolean secure, String configPattern, String dataPattern, int portOffset, int days, String superDigest) {
+        boolean secure,
+        boolean unlistedClientPorts,
+        String configPattern,
+        String dataPattern,
+        int portOffset,
+        int days,
+        String superDigest) {
     /// Stands for the name of the host in a directory.
     static final String HOST = "{host}";
 
@@ -46,6 +53,7 @@ record Settings(
             Properties properties = LocalFiles.readProperties(file, StandardCharsets.UTF_8);
             return new Settings(
                     Boolean.parseBoolean(value(properties, "secure", "true|false")),
+                    Boolean.parseBoolean(properties.getProperty("unlistedClientPorts")),
                     value(properties, "configDir", "/.*"),
                     value(properties, "dataDir", "/.*"),
                     Integer.parseInt(value(properties, "portOffset", "\\d{1,5}")),
@@ -67,6 +75,7 @@ record Settings(
     String text() throws IOException {
         Properties properties = new Properties();
         properties.setProperty("secure", Boolean.toString(secure));
+        properties.setProperty("unlistedClientPorts", Boolean.toString(unlistedClientPorts));
         properties.setProperty("configDir", configPattern);
         properties.setProperty("dataDir", dataPattern);
         properties.setProperty("portOffset", Integer.toString(portOffset));
@@ -124,8 +133,8 @@ record Settings(
 
     /// The line of a server, for `zoo.cfg` and for `reconfig`.
     String serverLine(Host host, boolean votes) {
+        String client = (secure ? ";;" : ";") + (host.isLoopback() ? host.name() + ":" : "") + clientPort();
         return "server." + host.id() + "=" + host.name() + ":" + port(Port.QUORUM) + ":" + port(Port.ELECTION)
-                + (votes ? "" : ":observer") + (secure ? ";;" : ";") + (host.isLoopback() ? host.name() + ":" : "")
-                + clientPort();
+                + (votes ? "" : ":observer") + (unlistedClientPorts ? "" : client);
     }
 }

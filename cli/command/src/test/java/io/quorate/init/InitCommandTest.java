@@ -98,6 +98,17 @@ final class InitCommandTest {
     }
 
     @Test
+    void clientPortsCanStayOutOfTheMembersForOldCurator() throws Exception {
+        assertThat(initIn(temporary.resolve("listed"), "a b c").succeeded())
+                .contains("chroot", "--unlisted-client-ports");
+        assertThat(init("--unlisted-client-ports a b c").succeeded()).doesNotContain("chroot");
+
+        assertThat(init("--add-host d").succeeded()).contains("reconfig -add 'server.4=d:2888:3888'");
+        assertThat(Files.readAllLines(zooCfg("d")))
+                .contains("clientPort=2181", "server.1=a:2888:3888", "server.4=d:2888:3888:observer");
+    }
+
+    @Test
     void invalidArgumentsGetASentenceAndWriteNothing() {
         Map.ofEntries(
                         Map.entry("--secure", "Name the hosts"),

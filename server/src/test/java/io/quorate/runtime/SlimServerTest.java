@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -68,5 +69,13 @@ final class SlimServerTest {
         Command program = Jdk.java(
                 "-Dzookeeper.log.dir=" + directory, "-cp", libraries, Program.class.getName(), config.toString());
         assertThat(program.run().succeeded().lines()).contains("imok");
+    }
+
+    @Test
+    void servesWithoutAFileAsSoonAsItHasStarted() throws Exception {
+        try (Server server = Server.startStandalone(directory, Map.of("4lw.commands.whitelist", "isro"), _ -> {})) {
+            assertThat(server.connectString()).isEqualTo("127.0.0.1:" + server.clientPort());
+            assertThat(Loopback.exchange(server.clientPort(), "isro")).isEqualTo("rw");
+        }
     }
 }

@@ -105,6 +105,22 @@
               <attach>false</attach>
             </configuration>
           </execution>
+          <!-- target/quorate-VERSION-windows.zip -->
+          <execution>
+            <id>windows</id>
+            <phase>${dist.archive}</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <configuration>
+              <descriptors>
+                <descriptor>src/main/assembly/windows.xml</descriptor>
+              </descriptors>
+              <finalName>quorate-${project.version}</finalName>
+              <recompressZippedFiles>false</recompressZippedFiles>
+              <attach>false</attach>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>

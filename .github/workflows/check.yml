@@ -60,3 +60,39 @@ jobs:
             target/launch/build.log
             data/**/*.log
             **/target/surefire-reports
+
+  windows-zip:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '25'
+      - run: ./quorate dist
+      - uses: actions/upload-artifact@v7
+        with:
+          name: windows-zip
+          path: dist/target/*-windows.zip
+          overwrite: true
+
+  windows:
+    needs: windows-zip
+    runs-on: windows-2025
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '21'
+      - uses: actions/download-artifact@v8
+        with:
+          name: windows-zip
+      - run: java tests/acceptance/src/test/resources/WindowsTour.java quorate-*-windows.zip tour 2181
+        shell: bash

@@ -18,7 +18,6 @@
     the same class path as ZooKeeper's own jar.</description>
 
   <properties>
-    <java.release>21</java.release>
     <module.name>io.quorate.zookeeper.mains</module.name>
   </properties>
 
@@ -31,6 +30,19 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <!-- So that an old Java can say that it is too old. With `release`, records could not be used. -->
+          <release combine.self="override"/>
+          <source>8</source>
+          <target>8</target>
+          <compilerArgs combine.children="append">
+            <arg>-Xlint:-options</arg>
+          </compilerArgs>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -4,7 +4,7 @@
 have() { command -v "$1" >/dev/null 2>&1; }
 
 # Prints the Debian packages of what is missing. The acceptance tests use clients in Python, C and JavaScript, a
-# Kerberos server, a browser and Prometheus. With the argument `long`, the models need Spin.
+# Kerberos server, a browser and Prometheus. With the argument `long`, also Spin and Wine.
 missing_packages() {
   have shellcheck || echo shellcheck
   have git || echo git
@@ -24,6 +24,7 @@ missing_packages() {
   have npm || echo npm
   have prometheus && have promtool || echo prometheus
   [ "$1" != long ] || have spin || echo spin
+  [ "$1" != long ] || { have wine && [ -f /usr/share/i18n/locales/zh_CN ]; } || echo wine wine64 locales
 }
 
 # Takes only the two programs from Debian's packages, since installing those would start a service. From Debian 13 on,
@@ -61,6 +62,14 @@ install_gradle() {
     as_root ln -sf /opt/conda-gradle/bin/gradle /usr/local/bin/gradle
 }
 
+install_windows_java() {
+  local prefix=/opt/conda-windows-jdk
+  [ ! -f "$prefix/Library/lib/jvm/bin/java.exe" ] || return 0
+  have micromamba && as_root "$(command -v micromamba)" create -q -y -p "$prefix" --platform win-64 -c conda-forge openjdk=21 >/dev/null &&
+    # Wine 8 lacks the first function, which Java calls to list the network interfaces.
+    as_root sed -i 's/GetAnycastIpAddressTable/GetUnicastIpAddressTable/' "$prefix/Library/lib/jvm/bin/net.dll"
+}
+
 # For the chart's tests.
 install_helm() (
   ! have micromamba || { install_from_conda kubernetes-helm helm; exit; }
@@ -91,6 +100,7 @@ need_tools() {
   fi
   have actionlint || ! have micromamba || install_from_conda actionlint actionlint || say "actionlint could not be installed."
   [ "${1:-}" != long ] || have gradle || install_gradle || say "Gradle could not be installed: its test is skipped."
+  [ "${1:-}" != long ] || install_windows_java || say "Windows' Java could not be installed: its test is skipped."
   # The long check also compiles with them.
   [ "${1:-}" != long ] || kind=jdk
   for release in $(missing_javas "${1:-}"); do

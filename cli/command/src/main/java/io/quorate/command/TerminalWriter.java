@@ -1,8 +1,11 @@
 package io.quorate.command;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 
 /// Writes lines as {@link PrintableText}; line ends and tabs stay. Its escapes are valid in JSON.
 public final class TerminalWriter extends Writer {
@@ -22,6 +25,11 @@ public final class TerminalWriter extends Writer {
         return Boolean.getBoolean("quorate.terminal");
     }
 
+    /// Of standard output. A console of Windows has a code page, such as GBK.
+    public static Charset charset() {
+        return File.separatorChar == '/' ? StandardCharsets.UTF_8 : System.out.charset();
+    }
+
     /// See no-color.org.
     public static boolean wantsColours() {
         return System.getenv().getOrDefault("NO_COLOR", "").isEmpty();
@@ -31,7 +39,7 @@ public final class TerminalWriter extends Writer {
     public void write(char[] text, int offset, int length) throws IOException {
         int begin = offset;
         for (int i = offset; i < offset + length; i++) {
-            if (text[i] == '\n' || text[i] == '\t') {
+            if (text[i] == '\n' || text[i] == '\t' || System.lineSeparator().indexOf(text[i]) >= 0) {
                 terminal.write(PrintableText.of(new String(text, begin, i - begin)) + text[i]);
                 begin = i + 1;
             }

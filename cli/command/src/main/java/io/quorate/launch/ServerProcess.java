@@ -3,7 +3,6 @@ package io.quorate.launch;
 import io.quorate.command.CommandException;
 import io.quorate.installation.ServerProcessFinder;
 import io.quorate.launch.ServerStatus.State;
-import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -18,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// A server in a process of its own, with the Java, class path and JVM options of this process.
 final class ServerProcess {
     private static final String MAIN = "io.quorate.runtime.ServerMain";
+
+    /// The resolution of file times on FAT.
+    private static final long FILE_TIME_MILLIS = 2000;
 
     private final LocalServer server;
     private final HoldReporter holds;
@@ -85,9 +87,9 @@ final class ServerProcess {
                         server.log(), server.directory().resolve("server.log.1"), StandardCopyOption.REPLACE_EXISTING);
             }
             log = new LogFollower(server.log());
-            process = new ProcessBuilder(command())
+            process = new ProcessBuilder(command(server.config()))
                     .directory(server.directory().toFile())
-                    .redirectInput(new File("/dev/null"))
+                    .redirectInput(ProcessBuilder.Redirect.DISCARD.file())
                     .redirectErrorStream(true)
                     // Append, so that the log can be rotated by copying and truncating it.
                     .redirectOutput(
@@ -101,7 +103,7 @@ final class ServerProcess {
         }
     }
 
-    private List<String> command() {
+    static List<String> command(Path config) {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         for (String option : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
@@ -110,7 +112,7 @@ final class ServerProcess {
             }
         }
         command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-cp", System.getProperty("java.class.path")));
-        command.addAll(List.of(MAIN, server.config().toString()));
+        command.addAll(List.of(MAIN, config.toString()));
         return command;
     }
 
@@ -156,9 +158,21 @@ final class ServerProcess {
     static Optional<ProcessHandle> findLeftOver(LocalServer server) {
         String config = server.config().toString();
         return ServerProcessFinder.ofPidFile(server.pid())
+                .filter(handle -> mayHaveWritten(handle, server.pid()))
                 .filter(handle -> handle.info()
                         .commandLine()
                         .map(line -> line.contains(config))
                         .orElse(true));
+    }
+
+    /// Windows reuses pids soon, and shows no command lines. But a later process has started after the file was
+    /// written.
+    static boolean mayHaveWritten(ProcessHandle process, Path pidFile) {
+        return process.info().commandLine().isPresent()
+                || process.info()
+                        .startInstant()
+                        .filter(start ->
+                                start.toEpochMilli() <= pidFile.toFile().lastModified() + FILE_TIME_MILLIS)
+                        .isPresent();
     }
 }

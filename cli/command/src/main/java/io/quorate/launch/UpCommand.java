@@ -8,7 +8,6 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -139,7 +138,7 @@ public final class UpCommand extends Subcommand {
     }
 
     private static Screen screen() {
-        var out = new PrintStream(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8);
+        var out = new PrintStream(new FileOutputStream(FileDescriptor.out), false, TerminalWriter.charset());
         boolean colours = TerminalWriter.wantsColours();
         boolean dumb = "dumb".equals(System.getenv("TERM"));
         return TerminalWriter.isTerminal() && !dumb ? new LiveScreen(out, colours) : new PlainScreen(out);

@@ -7,6 +7,7 @@ import io.quorate.client.ConnectionState;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.CommandException;
 import io.quorate.command.Credentials;
+import io.quorate.command.TerminalWriter;
 import io.quorate.probe.RunningServer;
 import io.quorate.shell.ShellOptions.Option;
 import io.quorate.shell.commands.Commands;
@@ -46,8 +47,8 @@ public final class ShellMain {
 
     static void run(String[] arguments, ShellStyle style) throws IOException, InterruptedException {
         // Znodes are UTF-8, whatever the console uses.
-        PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
-        PrintStream err = new PrintStream(System.err, true, StandardCharsets.UTF_8);
+        PrintStream out = new PrintStream(System.out, true, TerminalWriter.charset());
+        PrintStream err = new PrintStream(System.err, true, TerminalWriter.charset());
         int code = run(arguments, style, TerminalOutput.isTerminal(), out, err);
         out.flush();
         err.flush();

@@ -1,6 +1,6 @@
 package org.apache.zookeeper;
 
-import java.util.List;
+import io.quorate.mains.JavaVersion;
 
 /// Prints the version: `Version [--full | --short | --revision]`. `--short` prints only the compatible ZooKeeper
 /// version, for scripts that compare it.
@@ -17,15 +17,21 @@ public final class Version {
     }
 
     public static void main(String[] arguments) {
+        JavaVersion.require();
         String full = getFullVersion();
-        switch (arguments.length == 0 ? "--full" : String.join(" ", List.of(arguments))) {
-            case "--full" -> System.out.println(full);
-            case "--short" -> System.out.println(getVersion());
-            case "--revision" -> System.out.println(full.substring(0, full.indexOf(',')));
-            default -> {
+        switch (arguments.length == 0 ? "--full" : String.join(" ", arguments)) {
+            case "--full":
+                System.out.println(full);
+                break;
+            case "--short":
+                System.out.println(getVersion());
+                break;
+            case "--revision":
+                System.out.println(full.substring(0, full.indexOf(',')));
+                break;
+            default:
                 System.out.println("Usage:\tjava -cp ... org.apache.zookeeper.Version [--full | --short | --revision]");
                 System.exit(1);
-            }
         }
     }
 }

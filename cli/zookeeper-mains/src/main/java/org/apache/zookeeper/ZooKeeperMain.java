@@ -1,5 +1,6 @@
 package org.apache.zookeeper;
 
+import io.quorate.mains.JavaVersion;
 import io.quorate.shell.ShellMain;
 import java.io.IOException;
 
@@ -8,6 +9,7 @@ public final class ZooKeeperMain {
     private ZooKeeperMain() {}
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
+        JavaVersion.require();
         ShellMain.main(arguments);
     }
 }

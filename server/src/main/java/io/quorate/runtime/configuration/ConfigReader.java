@@ -134,7 +134,7 @@ public final class ConfigReader {
         AuthSettings auth = new AuthSection(values).read(section.hasSecureClients());
         ServerConfig.Znodes znodes = ZnodesSection.read(values, membership.self());
         FailoverSettings failover = FailoverSection.read(values);
-        ConfigWarnings.collect(values, entries, system);
+        ConfigWarnings.collect(values, entries, system, !auth.required().isEmpty());
         return new ServerConfig(
                 file,
                 membership,

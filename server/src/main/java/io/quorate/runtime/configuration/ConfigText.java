@@ -78,9 +78,13 @@ public record ConfigText(
                     "The configuration is saved as UTF-16, which neither ZooKeeper nor the scripts"
                             + " can read: save the file as UTF-8");
         }
-        Collector verbatim = Collector.of(bytes);
-        String text = TextDecoder.decode(raw);
-        Collector read = text.equals(bytes) ? verbatim : Collector.of(text);
+        String decoded = TextDecoder.decode(raw);
+        String text = WindowsPaths.IS_WINDOWS ? WindowsPaths.escape(decoded) : decoded;
+        Collector read = Collector.of(text);
+        // ZooKeeper cannot read a path in which a backslash and a `u` begin no Unicode escape.
+        Collector verbatim = text.equals(bytes)
+                ? read
+                : Collector.of(text.equals(decoded) ? bytes : bytes.replaceAll("\\\\+u(?!\\p{XDigit}{4})", "/u"));
         SortedMap<String, String> entries = new TreeMap<>();
         List<String> warnings = new ArrayList<>();
         read.entries.forEach((key, value) -> {

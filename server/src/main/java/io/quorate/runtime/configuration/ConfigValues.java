@@ -92,7 +92,7 @@ final class ConfigValues {
         }
         try {
             Path path = Path.of(value);
-            if (!path.isAbsolute() && !value.startsWith("./")) {
+            if (path.getRoot() == null && !value.startsWith("./")) {
                 warn(
                         ConfigWarningKind.HARMLESS,
                         key + "=" + value + " is a relative path; write ./" + value + " if this is intended.");

@@ -30,17 +30,22 @@ final class ConfigWarnings {
             "shuffle",
             "jmx.");
 
+    /// Many guides for Kafka have it, but no release of ZooKeeper reads it.
+    private static final String REQUIRED_SCHEME = "requireClientAuthScheme";
+
     private final ConfigValues values;
+    private final boolean requiresLogin;
     private final List<String> ignoredKeys = new ArrayList<>();
 
-    private ConfigWarnings(ConfigValues values) {
+    private ConfigWarnings(ConfigValues values, boolean requiresLogin) {
+        this.requiresLogin = requiresLogin;
         this.values = values;
     }
 
-    static void collect(ConfigValues values, Map<String, String> entries, Properties system) {
-        ConfigWarnings warnings = new ConfigWarnings(values);
+    static void collect(ConfigValues values, Map<String, String> entries, Properties system, boolean requiresLogin) {
+        ConfigWarnings warnings = new ConfigWarnings(values, requiresLogin);
         entries.forEach((key, value) -> {
-            if (key.startsWith(KnownKeys.PREFIX)) {
+            if (key.startsWith(KnownKeys.PREFIX) && !key.endsWith(REQUIRED_SCHEME)) {
                 warnings.checkPrefixedKey(key, KnownKeys.withoutPrefix(key));
             } else {
                 warnings.checkKey(key, key, value);
@@ -78,7 +83,11 @@ final class ConfigWarnings {
 
     /// @param name the key as the operator wrote it
     private void checkKey(String key, String name, String value) {
-        if (KnownKeys.isNotYetSupported(key)) {
+        if (key.endsWith(REQUIRED_SCHEME) && !requiresLogin) {
+            values.warn(
+                    name
+                            + " has no effect, here or in ZooKeeper: clients without a login are admitted. To reject them, set sessionRequireClientSASLAuth=true.");
+        } else if (KnownKeys.isNotYetSupported(key)) {
             if (!isDisabled(value)) {
                 // The value is omitted: it may be a password.
                 values.warn(ConfigWarningKind.HARMLESS, name + " is not supported yet and has no effect.");

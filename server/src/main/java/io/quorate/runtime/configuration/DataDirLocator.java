@@ -44,7 +44,9 @@ record DataDirLocator(String key, String intended, String verbatim) {
                     + " To change its name, stop the server, rename it to " + intendedPath + " and correct the line.");
             return other.toString();
         }
-        if (!List.of(intended, TextDecoder.asLatin1(intended)).contains(verbatim)) {
+        boolean isWindowsPath = WindowsPaths.IS_WINDOWS
+                && TextDecoder.stripQuotesAndComment(verbatim).equals(verbatim);
+        if (!isWindowsPath && !List.of(intended, TextDecoder.asLatin1(intended)).contains(verbatim)) {
             warnings.add(key + "=" + verbatim + " is read as " + intended
                     + ": write comments on lines of their own, and values without quotes.");
         }

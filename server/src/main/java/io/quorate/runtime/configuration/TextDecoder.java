@@ -25,7 +25,9 @@ final class TextDecoder {
         try {
             return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         } catch (CharacterCodingException e) {
-            return new String(bytes, StandardCharsets.ISO_8859_1);
+            // Notepad's "ANSI" is the code page of the system, such as GBK.
+            String fallback = WindowsPaths.IS_WINDOWS ? System.getProperty("native.encoding") : "ISO-8859-1";
+            return new String(bytes, Charset.forName(fallback, StandardCharsets.ISO_8859_1));
         }
     }
 

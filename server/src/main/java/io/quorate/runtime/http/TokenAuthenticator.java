@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
@@ -54,11 +53,8 @@ final class TokenAuthenticator implements WebHandler {
     private static void write(Path file) throws IOException {
         byte[] random = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(random);
-        Path temporary = Files.createTempFile(
-                file.toAbsolutePath().getParent(),
-                "token",
-                null,
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        // Where files have POSIX permissions, only its owner can read a temporary file.
+        Path temporary = Files.createTempFile(file.toAbsolutePath().getParent(), "token", null);
         Files.writeString(temporary, HexFormat.of().formatHex(random) + "\n");
         var unused = Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     }

@@ -481,6 +481,28 @@ final class ConfigReaderTest {
     }
 
     @Test
+    void theKeyFromGuidesForKafkaSaysWhoIsAdmitted() throws Exception {
+        assertThat(standalone("requireClientAuthScheme=sasl\n").warnings())
+                .singleElement()
+                .asString()
+                .contains("clients without a login are admitted", "sessionRequireClientSASLAuth=true");
+        assertThat(standalone("requireClientAuthScheme=sasl\nenforce.auth.enabled=true\nenforce.auth.schemes=digest\n")
+                        .warnings())
+                .singleElement()
+                .asString()
+                .doesNotContain("admitted");
+    }
+
+    @Test
+    void onWindowsOnlyPathsWithSingleBackslashesAreEscaped() {
+        assertThat(WindowsPaths.escape("a=D:\\users\\new\\\r\nb = ..\\data"))
+                .isEqualTo("a=D:\\\\users\\\\new\\\\\r\nb = ..\\\\data");
+        for (String kept : List.of("a=D:\\\\data", "a=D\\:\\\\data", "a=D:/data", "a=one,\\\ntwo")) {
+            assertThat(WindowsPaths.escape(kept)).isEqualTo(kept);
+        }
+    }
+
+    @Test
     void unsupportedKeysAreReportedOnceWithoutValue() throws Exception {
         ServerConfig config = standalone("""
                 audit.impl.class=x

@@ -77,7 +77,7 @@ final class ServerJava {
             }
         });
         for (String bin : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
-            if (new File(bin, "java").exists()) {
+            if (new File(bin, "java").exists() || new File(bin, "java.exe").exists()) {
                 homes.add(Path.of(bin, ".."));
             }
         }

@@ -1,18 +1,19 @@
 package org.apache.zookeeper.server;
 
+import io.quorate.mains.JavaVersion;
 import io.quorate.runtime.QuorateMain;
 
 /// Deletes old snapshots and txn logs. Typically run by cron.
 public final class PurgeTxnLog {
-    private static final String USAGE = """
-            Usage: PurgeTxnLog dataLogDir [snapDir] -n count
-            	dataLogDir -- path to the txn log directory
-            	snapDir -- path to the snapshot directory
-            	count -- the number of old snaps/logs you want to keep, value should be greater than or equal to 3""";
+    private static final String USAGE = "Usage: PurgeTxnLog dataLogDir [snapDir] -n count\n"
+            + "\tdataLogDir -- path to the txn log directory\n"
+            + "\tsnapDir -- path to the snapshot directory\n"
+            + "\tcount -- the number of old snaps/logs you want to keep, value should be greater than or equal to 3";
 
     private PurgeTxnLog() {}
 
     public static void main(String[] arguments) {
+        JavaVersion.require();
         int last = arguments.length - 1;
         if ((last != 2 && last != 3) || !arguments[last - 1].equals("-n")) {
             System.out.println(USAGE);

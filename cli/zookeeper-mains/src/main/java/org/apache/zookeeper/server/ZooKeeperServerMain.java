@@ -1,5 +1,6 @@
 package org.apache.zookeeper.server;
 
+import io.quorate.mains.JavaVersion;
 import io.quorate.runtime.ServerMain;
 
 /// A standalone server: `ZooKeeperServerMain <zoo.cfg>`, or `<port> <dataDir> [tickTime] [maxClientCnxns]`.
@@ -7,6 +8,7 @@ public final class ZooKeeperServerMain {
     private ZooKeeperServerMain() {}
 
     public static void main(String[] arguments) {
+        JavaVersion.require();
         ServerMain.main(arguments);
     }
 }

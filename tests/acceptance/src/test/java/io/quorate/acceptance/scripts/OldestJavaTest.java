@@ -12,6 +12,7 @@ import io.quorate.harness.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -55,5 +56,24 @@ final class OldestJavaTest extends OnTestbed {
                 .contains("value");
         server.stop();
         assertThat(server.output()).doesNotContain("WARNING: ", "VM warning");
+    }
+
+    /// As Kafka's scripts start it.
+    @Test
+    void anOlderJavaSaysThatItIsTooOld() throws IOException {
+        Optional<Path> older = Archive.installedJava(17);
+        assumeTrue(older.isPresent(), "No Java 17");
+        for (String main : List.of("server.quorum.QuorumPeerMain", "ZooKeeperMain", "client.FourLetterWordMain")) {
+            Command.Outcome outcome = Command.of(
+                            older.get() + "/bin/java",
+                            "-cp",
+                            Archive.unpackedOnce() + "/lib/*",
+                            "org.apache.zookeeper." + main)
+                    .run();
+
+            assertThat(outcome.err())
+                    .contains("Quorate needs Java " + RELEASE + " or newer", "is Java 17", "JAVA_HOME");
+            assertThat(outcome.exitCode()).isOne();
+        }
     }
 }

@@ -1,5 +1,6 @@
 package org.apache.zookeeper.server.persistence;
 
+import io.quorate.mains.JavaVersion;
 import io.quorate.runtime.QuorateMain;
 import java.util.stream.Stream;
 
@@ -8,6 +9,7 @@ public final class TxnLogToolkit {
     private TxnLogToolkit() {}
 
     public static void main(String[] arguments) {
+        JavaVersion.require();
         QuorateMain.main(Stream.concat(Stream.of("log"), Stream.of(arguments)).toArray(String[]::new));
     }
 }

@@ -1,5 +1,6 @@
 package org.apache.zookeeper.server.quorum;
 
+import io.quorate.mains.JavaVersion;
 import io.quorate.runtime.ServerMain;
 
 /// A server, of an ensemble or alone: `QuorumPeerMain <zoo.cfg>`, or `<port> <dataDir> [tickTime] [maxClientCnxns]`.
@@ -9,6 +10,7 @@ public final class QuorumPeerMain {
     private QuorumPeerMain() {}
 
     public static void main(String[] arguments) {
+        JavaVersion.require();
         ServerMain.main(arguments);
     }
 }

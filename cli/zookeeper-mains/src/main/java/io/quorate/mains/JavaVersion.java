@@ -1,0 +1,17 @@
+package io.quorate.mains;
+
+/// The script of another program, such as Kafka's, chooses its own Java.
+public final class JavaVersion {
+    private static final int MIN_RELEASE = 21;
+
+    private JavaVersion() {}
+
+    /// Ends the process if its Java is too old. Call it before any other class of Quorate is loaded.
+    public static void require() {
+        if (Double.parseDouble(System.getProperty("java.specification.version")) < MIN_RELEASE) {
+            System.err.println("Quorate needs Java " + MIN_RELEASE + " or newer, but " + System.getProperty("java.home")
+                    + " is Java " + System.getProperty("java.version") + ". Set JAVA_HOME to a newer one.");
+            System.exit(1);
+        }
+    }
+}

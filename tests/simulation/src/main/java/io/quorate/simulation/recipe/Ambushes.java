@@ -41,6 +41,12 @@ final class Ambushes {
 
     /// @param lease a valid lease of the client, if it has one
     void onSending(RecipeClient client, Wire wire, Request request, @Nullable Attempt lease) {
+        if (stage.isCalm()
+                && request instanceof Request.Multi multi
+                && multi.operations().equals(List.of(new Request.Check(Locks.MUTEX, -1)))) {
+            // So that another contender can queue between a create and the zxids of its turns.
+            wire.up.delayUntil(stage.now() + stage.timeoutNanos / 200);
+        }
         if (stage.isCalm() || client.host == Applications.OPERATOR_HOST) {
             return;
         }

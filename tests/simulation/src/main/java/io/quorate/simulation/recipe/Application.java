@@ -153,7 +153,11 @@ final class Application {
 
     /// Takes a lock, and keeps it until {@link #leaveAll}.
     Attempt hold(String lock) {
-        probes.add(leases.begin(client, lock, LockKind.MUTEX, false, true));
+        return hold(lock, false);
+    }
+
+    Attempt hold(String lock, boolean visibleToKazoo) {
+        probes.add(leases.begin(client, lock, LockKind.MUTEX, visibleToKazoo, true));
         return probes.getLast();
     }
 

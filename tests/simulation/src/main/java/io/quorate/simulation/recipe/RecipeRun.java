@@ -12,6 +12,7 @@ import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -108,6 +109,8 @@ public final class RecipeRun implements Run {
             keepLeaseOverSilence();
         } else if (seed() % 16 == 1) {
             evictAmongLocalWaiters(timed);
+        } else if (seed() % 16 == 9) {
+            raceWithTurns(timed);
         }
         applications.running().forEach(Application::leaveAll);
         await(this::leftOver);
@@ -190,9 +193,41 @@ public final class RecipeRun implements Run {
             awaitLease(waiter);
             if (waiter == waiters.get(2)) {
                 timed.deleteChild(Locks.ALL, znode -> znode.stat().czxid() == waiter.czxid);
-                runFor(seed() % 32 == 1 ? 2 * stage.timeoutNanos : stage.timeoutNanos / 50);
+                runFor(2 * stage.timeoutNanos);
             }
             application.client.process.schedule(0, waiter::leave);
+        }
+    }
+
+    /// An operator deletes the znodes of turns before they are watched. In later rounds, another process queues just as
+    /// the zxids of turns are reserved.
+    private void raceWithTurns(TimedFaults timed) {
+        Application busy = applications.running().getFirst();
+        Application other = applications.running().getLast();
+        await(this::unhealthy);
+        busy.client.sharesName = true;
+        for (int round = 0; round < 3; round++) {
+            List<Attempt> waiters = new ArrayList<>(
+                    Stream.generate(() -> busy.hold(Locks.MUTEX, true)).limit(8).toList());
+            Attempt evicted = waiters.get(2);
+            if (round > 0) {
+                var _ = waiters.getFirst()
+                        .contender
+                        .result()
+                        .thenRun(() -> other.client.process.schedule(
+                                stage.timeoutNanos / 400, () -> waiters.add(other.hold(Locks.MUTEX))));
+            }
+            long deadlineNanos = stage.now() + SETTLE_NANOS;
+            while (waiters.stream().anyMatch(waiter -> !waiter.left) && stage.now() < deadlineNanos) {
+                for (Attempt waiter : waiters) {
+                    if (round == 0 && waiter == evicted && applications.leases.hasZnode(waiter)) {
+                        timed.deleteChild(Locks.ALL, znode -> znode.stat().czxid() == waiter.czxid);
+                    } else if (waiter.token != 0 && !waiter.left) {
+                        waiter.client.process.schedule(0, waiter::leave);
+                    }
+                }
+                runFor(stage.timeoutNanos / 500);
+            }
         }
     }
 

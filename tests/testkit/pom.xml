@@ -27,15 +27,11 @@
       <artifactId>quorate-test</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- These two are installed for the projects that the tests build. -->
+    <!-- Installed for the projects that the tests build. -->
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-client-portable</artifactId>
       <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>quorate-client</artifactId>
     </dependency>
     <!-- Only for the build order: these tests use the processor that is free while the acceptance tests compile. -->
     <dependency>

@@ -10,6 +10,7 @@ import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
 import io.quorate.runtime.monitoring.LiveServerStats;
+import io.quorate.transport.NettyVersion;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -68,7 +69,9 @@ public final class Server implements AutoCloseable {
     }
 
     static Server start(ServerConfig config, ServerTiming timing, IntConsumer halt) {
-        NettyVersion.require();
+        NettyVersion.problem().ifPresent(problem -> {
+            throw new StartFailedException(ExitCode.UNEXPECTED, new IllegalStateException(problem));
+        });
         ShutdownSequence shutdown = new ShutdownSequence();
         try {
             return new Server(

@@ -1,5 +1,6 @@
 package io.quorate.test.acceptance;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -15,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -42,6 +44,18 @@ final class PackagingTest {
             for (Path file : files.toList()) {
                 Files.copy(file, this.folder.resolve(PROJECT.relativize(file)));
             }
+        }
+    }
+
+    /// As dependencies of this module, they would put the server's classes on its class path.
+    @BeforeAll
+    static void installTheMultiReleaseJars() throws IOException {
+        for (String module : List.of("core", "sasl", "client")) {
+            String name = "quorate-" + module + "-" + VERSION;
+            Path target = Files.createDirectories(Maven.INSTALLED.resolve("quorate-" + module, VERSION));
+            Files.copy(Path.of("../..", module, "pom.xml"), target.resolve(name + ".pom"), REPLACE_EXISTING);
+            Files.copy(
+                    Path.of("../..", module, "target", name + ".jar"), target.resolve(name + ".jar"), REPLACE_EXISTING);
         }
     }
 

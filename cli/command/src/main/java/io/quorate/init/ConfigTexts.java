@@ -1,5 +1,6 @@
 package io.quorate.init;
 
+import static io.quorate.command.ShellWord.quoted;
 import static io.quorate.runtime.configuration.ConfigText.escaped;
 
 import io.quorate.command.ClientConfiguration;
@@ -173,10 +174,5 @@ final class ConfigTexts {
                 zookeeper.ssl.keyStore.location=%1$s/%2$s
                 zookeeper.ssl.trustStore.location=%1$s/%3$s
                 """.formatted(escaped(directory), keys, AUTHORITY);
-    }
-
-    /// One word for a shell.
-    static String quoted(String word) {
-        return word.matches("[\\w/.:,-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

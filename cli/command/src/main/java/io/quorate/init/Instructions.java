@@ -1,6 +1,6 @@
 package io.quorate.init;
 
-import static io.quorate.init.ConfigTexts.quoted;
+import static io.quorate.command.ShellWord.quoted;
 import static io.quorate.init.EnsembleDirectory.CLIENTS;
 import static io.quorate.init.EnsembleDirectory.CONFIG;
 import static io.quorate.init.EnsembleDirectory.HOSTS;

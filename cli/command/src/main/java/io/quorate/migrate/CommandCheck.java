@@ -1,5 +1,7 @@
 package io.quorate.migrate;
 
+import static io.quorate.command.ShellWord.quoted;
+
 import io.quorate.doctor.findings.Findings;
 import io.quorate.migrate.MigrationPlan.Planned;
 import java.io.IOException;
@@ -15,7 +17,13 @@ import java.util.regex.Pattern;
 /// exist, and what the version commands print.
 record CommandCheck(MigrationPlan plan, Direction direction, EnsembleStatus ensemble, Findings findings) {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final Pattern PROGRAM = Pattern.compile("([\\w./+-]+)(\\s.*)?");
+
+    /// The first word, after `sudo [-u USER]`, `env`, `nohup` and variables. A word that the shell expands is not
+    /// checked.
+    private static final Pattern PROGRAM =
+            Pattern.compile("(?<before>(?:(?:sudo(?:\\s+-u\\s+\\S+)?|env|nohup|\\w+=[\\w./:+-]*)\\s+)*)"
+                    + "(?<program>[\\w./+][\\w./+-]*|'[^']+')(\\s.*)?");
+
     private static final String MISSING = "quorate-program-is-missing";
 
     void examine() throws IOException, InterruptedException {
@@ -42,25 +50,32 @@ record CommandCheck(MigrationPlan plan, Direction direction, EnsembleStatus ense
         if (command == null || command.equals(LocalPlan.END_PROCESS)) {
             return;
         }
-        OperatorCommands.Output syntax =
-                OperatorCommands.ask("bash -n -c " + OperatorCommands.quoted(command), TIMEOUT);
+        OperatorCommands.Output syntax = OperatorCommands.ask("bash -n -c " + quoted(command), TIMEOUT);
         String shell = plan.command(server, MigrationPlan.SHELL);
         boolean isRemote = shell != null && command.startsWith(shell + " ");
         String prefix = isRemote ? shell + " " : "";
-        Matcher program = PROGRAM.matcher(command.substring(prefix.length()).strip());
+        String rest = command.substring(prefix.length()).strip();
+        // A remote command is often one quoted word.
+        Matcher words = PROGRAM.matcher(isRemote ? rest.replaceAll("^'([^']*)'$|^\"([^\"]*)\"$", "$1$2") : rest);
         if (syntax.exitCode() != 0) {
             report(server, way, action + " is not a valid command: " + syntax.lastLine() + ".", "Correct the plan.");
-        } else if (program.matches() && !program.group(1).startsWith("-")) {
-            String test = "command -v " + program.group(1) + " || echo " + MISSING;
-            if (OperatorCommands.ask(isRemote ? prefix + OperatorCommands.quoted(test) : test, TIMEOUT)
+        } else if (words.matches()) {
+            String program = words.group("program");
+            String test = "command -v " + program + " || echo " + MISSING;
+            boolean isOtherEnvironment = words.group("before").matches(".*(sudo|PATH=).*");
+            test = isOtherEnvironment ? "PATH=$PATH:/usr/sbin:/sbin; " + test : test;
+            if (!OperatorCommands.ask(isRemote ? prefix + quoted(test) : test, TIMEOUT)
                     .lines()
                     .contains(MISSING)) {
-                report(
-                        server,
-                        way,
-                        action + " runs " + program.group(1) + ", which is not a program "
-                                + (isRemote ? "there." : "on this machine."),
-                        "Correct the plan.");
+                return;
+            }
+            String what = action + " runs " + program + ", which is not a program "
+                    + (isRemote ? "there." : "on this machine.");
+            if (isOtherEnvironment) {
+                findings.warning(
+                        server.name(), what, "Correct the plan, unless another user or PATH finds the program.");
+            } else {
+                report(server, way, what, "Correct the plan.");
             }
         }
     }

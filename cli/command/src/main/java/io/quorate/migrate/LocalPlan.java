@@ -1,6 +1,6 @@
 package io.quorate.migrate;
 
-import static io.quorate.migrate.OperatorCommands.quoted;
+import static io.quorate.command.ShellWord.quoted;
 
 import io.quorate.command.CommandException;
 import io.quorate.command.ServerOption;

@@ -29,11 +29,6 @@ record OperatorCommands(Consumer<String> say) {
         }
     }
 
-    /// One word for a shell.
-    static String quoted(Object word) {
-        return "'" + word.toString().replace("'", "'\\''") + "'";
-    }
-
     /// Blocks until the command has ended. Its background processes continue.
     void run(MigrationPlan.Planned server, String command) throws MigrationAborted, IOException, InterruptedException {
         if (command.equals(LocalPlan.END_PROCESS)) {

@@ -1,5 +1,7 @@
 package io.quorate.recover;
 
+import static io.quorate.command.ShellWord.quoted;
+
 import io.quorate.command.Sentences;
 import io.quorate.model.ServerId;
 import io.quorate.runtime.configuration.ServerConfig;
@@ -94,10 +96,5 @@ record RecoveryText(ServerConfig config, Survivor survivor, Consumer<String> say
             say.accept("  2. Put back this server's configuration, and restart it:");
             say.accept("       cp " + quoted(change.copy()) + " " + quoted(Path.of(String.valueOf(change.file()))));
         }
-    }
-
-    private static String quoted(Path path) {
-        String text = path.toString();
-        return text.matches("[\\w./+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }

@@ -118,4 +118,19 @@ final class MachineCheckTest {
                 .doesNotContain("apache.stop");
         assertThat(mark).doesNotExist();
     }
+
+    @Test
+    void aProgramIsFoundBehindSudoVariablesAndQuotes() throws Exception {
+        String plan = """
+                shell=bash -c
+                apache.stop=sudo -u zookeeper sytemctl stop zookeeper
+                apache.start=bash -c 'ZOOCFGDIR=/etc/zk /opt/zokeeper/bin/zkServer.sh start'
+                quorate.stop=bash -c "cd / && true"
+                quorate.start=nohup '/opt/my quorate/start'
+                """;
+
+        assertThat(found(plan, election.getLocalPort()))
+                .contains("runs sytemctl,", "runs /opt/zokeeper/bin/zkServer.sh,", "runs '/opt/my quorate/start',")
+                .doesNotContain("quorate.stop");
+    }
 }

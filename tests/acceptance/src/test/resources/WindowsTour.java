@@ -11,7 +11,7 @@ import java.util.zip.ZipFile;
 
 /// The tutorial and the commands for developers, through the `.cmd` scripts. It runs on Windows' Java, so it is a
 /// resource. Arguments: the zip, an empty folder, and a port with the free ones that `quorate up` needs for three
-/// servers.
+/// servers. Optionally, a folder with the two jars of the test kit.
 public final class WindowsTour {
     private static final Charset NATIVE = Charset.forName(System.getProperty("native.encoding"));
 
@@ -40,6 +40,9 @@ public final class WindowsTour {
         expect(1, "quorate.cmd doctor conf\\zoo.cfg", 0, FOLDER);
         serve("quorate.cmd up --data up --port " + port);
         serve("quorate.cmd test-server --port " + port);
+        if (arguments.length > 3) {
+            runAProgram(Path.of(arguments[3]).toAbsolutePath());
+        }
         System.out.println("All steps passed with the code page " + NATIVE + ".");
     }
 
@@ -53,6 +56,8 @@ public final class WindowsTour {
         }
         expect(1, "zkServer.cmd start", 1, "already running");
         expect(1, "zkCli.cmd -server 127.0.0.1:" + port + " create /greeting \"hello world\"", 0, "Created /greeting");
+        Files.writeString(home(1).resolve("lines.txt"), "create /large " + "x".repeat(900_000) + "\r\nstat /large\r\nquit\r\n");
+        expect(1, "zkCli.cmd -server 127.0.0.1:" + port + " <lines.txt", 0, "dataLength = 900000");
         expect(2, "zkServer.cmd stop", 0, "STOPPED");
         await(() -> run(3, "quorate.cmd shell --server 127.0.0.1:" + (port + 2) + " get /greeting"), "hello world");
         expect(3, "zkServer.cmd stop", 0, "STOPPED");
@@ -67,6 +72,7 @@ public final class WindowsTour {
                 .replace("dataDir=/tmp/zookeeper", "dataDir=" + data)
                 .replace("clientPort=2181", "clientPort=" + (port + id - 1))
                 + "clientPortAddress=127.0.0.1\r\nadmin.serverPort=" + (port + 5899 + id);
+        text += id == 3 ? "\r\ndataLogDir=" + home(id).resolve("txns") : "";
         for (int other = 1; other <= 3; other++) {
             text += "\r\nserver.%d=127.0.0.1:%d:%d".formatted(other, port + 699 + other, port + 1699 + other);
         }
@@ -83,6 +89,23 @@ public final class WindowsTour {
             all.forEach(ProcessHandle::destroyForcibly);
             all.forEach(one -> one.onExit().join());
         }
+    }
+
+    private static void runAProgram(Path testKit) throws Exception {
+        Files.writeString(home(1).resolve("Job.java"), """
+                class Job {
+                    public static void main(String[] arguments) throws Exception {
+                        try (var zk = io.quorate.test.Zk.start();
+                                var coordinator = io.quorate.client.Coordinator.connect(zk.connectString());
+                                var lease = coordinator.readWriteLock("/lock").exclusive().acquire()) {
+                            lease.guard().create("/report", "locked".getBytes());
+                            System.out.println(coordinator.watchTree("/").get().get("/report").text() + " and read");
+                        }
+                    }
+                }
+                """);
+        Files.writeString(home(1).resolve("bin/job.cmd"), "@\"%JAVA_HOME%\\bin\\java\" -cp \"" + testKit + "\\*;lib\\*\" Job.java\r\n");
+        expect(1, "job.cmd", 0, "locked and read");
     }
 
     private static Path home(int id) {

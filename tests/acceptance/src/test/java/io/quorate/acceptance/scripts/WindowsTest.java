@@ -27,6 +27,12 @@ final class WindowsTest extends OnTestbed {
         Files.copy(
                 Path.of(Archive.file().toString().replace(".tar.gz", "-windows.zip")), folder.resolve("quorate.zip"));
         Files.copy(Archive.TARGET.resolve("test-classes/WindowsTour.java"), folder.resolve("WindowsTour.java"));
+        Path kit = Files.createDirectory(folder.resolve("kit"));
+        String ending = Archive.file().getFileName().toString().replaceAll("quorate(.*).tar.gz", "$1.jar");
+        Files.copy(Archive.CHECKOUT.resolve("testkit/api/target/quorate-test" + ending), kit.resolve("api.jar"));
+        Files.copy(
+                Archive.CHECKOUT.resolve("testkit/server/target/quorate-test-server" + ending),
+                kit.resolve("server.jar"));
         String _ = Command.of("localedef", "-i", "zh_CN", "-f", "UTF-8", folder + "/zh_CN.UTF-8")
                 .run()
                 .succeeded();
@@ -34,7 +40,13 @@ final class WindowsTest extends OnTestbed {
         Path log = folder.resolve("tour.log");
 
         Process tour = Command.of(
-                        "wine", JAVA.toString(), "WindowsTour.java", "quorate.zip", "tour", "" + Ports.reserveForUp(3))
+                        "wine",
+                        JAVA.toString(),
+                        "WindowsTour.java",
+                        "quorate.zip",
+                        "tour",
+                        "" + Ports.reserveForUp(3),
+                        "kit")
                 .in(folder)
                 .with("WINEPREFIX", prefix)
                 .with("WINEDEBUG", "-all")

@@ -782,6 +782,7 @@
                 <includes>
                   <include>src/*/java/**/*.java</include>
                   <include>examples/*/src/**/*.java</include>
+                  <include>tests/systems/src/**/*.java</include>
                 </includes>
                 <!-- It also sorts imports, and removes unused ones. -->
                 <palantirJavaFormat>

@@ -70,6 +70,12 @@ install_windows_java() {
     as_root sed -i 's/GetAnycastIpAddressTable/GetUnicastIpAddressTable/' "$prefix/Library/lib/jvm/bin/net.dll"
 }
 
+# The other real systems come from Maven Central.
+install_solr() {
+  [ ! -d /opt/conda-solr/libexec ] || return 0
+  have micromamba && as_root "$(command -v micromamba)" create -q -y -p /opt/conda-solr -c conda-forge --no-deps apache-solr=9.8.1 >/dev/null
+}
+
 # For the chart's tests.
 install_helm() (
   ! have micromamba || { install_from_conda kubernetes-helm helm; exit; }
@@ -101,6 +107,7 @@ need_tools() {
   have actionlint || ! have micromamba || install_from_conda actionlint actionlint || say "actionlint could not be installed."
   [ "${1:-}" != long ] || have gradle || install_gradle || say "Gradle could not be installed: its test is skipped."
   [ "${1:-}" != long ] || install_windows_java || say "Windows' Java could not be installed: its test is skipped."
+  [ "${1:-}" != long ] || install_solr || say "Solr could not be installed: its tests are skipped."
   # The long check also compiles with them.
   [ "${1:-}" != long ] || kind=jdk
   for release in $(missing_javas "${1:-}"); do

@@ -56,10 +56,14 @@ public final class InteractiveProcess implements AutoCloseable {
 
     /// Blocks until the next line. Returns empty if the program has exited with code 0.
     public Optional<String> next() {
+        return next(TIMEOUT);
+    }
+
+    public Optional<String> next(Duration timeout) {
         try {
-            Optional<String> line = lines.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            Optional<String> line = lines.poll(timeout.toSeconds(), TimeUnit.SECONDS);
             if (line == null) {
-                throw new AssertionError("no output for " + TIMEOUT.toSeconds() + " s" + stderr());
+                throw new AssertionError("no output for " + timeout.toSeconds() + " s" + stderr());
             }
             if (line.isEmpty() && (!process.waitFor(10, TimeUnit.SECONDS) || process.exitValue() != 0)) {
                 throw new AssertionError("the program did not exit with code 0" + stderr());

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 
 /// The stop and start commands of a migration plan. Each sends a request to the test, which stops or starts the
 /// server, and waits for the reply.
-final class PlanCommands implements AutoCloseable {
+public final class PlanCommands implements AutoCloseable {
     private static final String SCRIPT = """
             #!/bin/bash
             exec 3<>/dev/tcp/127.0.0.1/PORT
@@ -34,7 +34,7 @@ final class PlanCommands implements AutoCloseable {
     private final ServerSocket listener;
     private final Path script;
 
-    PlanCommands(Ensemble ensemble, Path directory) throws IOException {
+    public PlanCommands(Ensemble ensemble, Path directory) throws IOException {
         this.ensemble = ensemble;
         listener = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
         script = directory.resolve("order.sh");
@@ -48,7 +48,7 @@ final class PlanCommands implements AutoCloseable {
     }
 
     /// Writes a plan with these commands and the servers' configuration files.
-    Path plan(Path file) throws IOException {
+    public Path plan(Path file) throws IOException {
         StringBuilder plan = new StringBuilder(ensemble.members().stream()
                 .map(member -> "server." + member.id() + "=" + member.address() + "\nserver." + member.id() + ".config="
                         + member.config().toAbsolutePath() + "\n")

@@ -343,8 +343,53 @@ final class RollbackTest {
     }
 
     @Test
+    void aSharedMarkRevealsAnOlderCopy() {
+        writeSteadily(1000, () -> {});
+        Runnable restore = disk(2).copy();
+        writeSteadily(200, () -> {});
+        loseAWriteOnServer2(restore);
+
+        assertWaitsForServer3();
+    }
+
+    @Test
+    void marksAreAnnouncedAgainAsSoonAsAVoterMissesTxns() {
+        writeSteadily(1000, () -> {});
+        ensemble.partition(1, 3);
+        Runnable restore = disk(2).copy();
+        ensemble.open(3).create("/kept");
+        ensemble.pass(200);
+        ensemble.kill(2, 3);
+        ensemble.heal();
+        restore.run();
+        ensemble.start(2);
+
+        assertWaitsForServer3();
+    }
+
+    @Test
+    void aFollowerThatHasMissedOnlyACommitIsNoOlderCopy() {
+        TestClient client = ensemble.open(3);
+        writeSteadily(1000, () -> {});
+        client.create("/kept");
+        ensemble.tripsUntil(() -> false, 1);
+        ensemble.network.block(3, 1);
+        ensemble.passUntil(() -> disk(2).progress
+                .markOf(new ServerId(1))
+                .zxid()
+                .equals(ensemble.tree(3).zxid()));
+        assertThat(ensemble.tree(1).find("/kept")).isNull();
+
+        ensemble.kill(3);
+
+        ensemble.passUntilServing(1, 2);
+        assertThat(ensemble.tree(1).find("/kept")).isNotNull();
+    }
+
+    @Test
     void anIdleEnsembleAnnouncesNothing() {
         write(3, "/last");
+        ensemble.pass(1000);
         List<Effect> effects = new ArrayList<>();
         ensemble.onEffect = (_, effect) -> effects.add(effect);
 

@@ -260,7 +260,7 @@ final class ScenarioTranscript {
             case PeerMessage.Renewed _ -> "RENEWED";
             case PeerMessage.Expiries _, PeerMessage.FormerExpiries _ -> "EXPIRIES";
             case PeerMessage.LastMove(Zxid zxid) -> "LASTMOVE " + zxid;
-            case PeerMessage.InSync(List<ServerId> voters) -> "INSYNC " + voters;
+            case PeerMessage.InSync(List<ServerId> voters, Zxid _) -> "INSYNC " + voters;
             case PeerMessage.Unrecognized(int type) -> "packet of type " + type;
         };
     }

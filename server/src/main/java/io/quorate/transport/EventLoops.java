@@ -3,9 +3,11 @@ package io.quorate.transport;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// Creates and stops event loop groups. Ports have separate groups, so that load on one does not block another.
 public final class EventLoops {
@@ -35,10 +37,15 @@ public final class EventLoops {
 
     /// Runs `work` on `loop` after a delay. Does nothing if the loop has shut down.
     public static void schedule(ScheduledExecutorService loop, long nanos, Runnable work) {
+        var unused = scheduleCancellable(loop, nanos, work);
+    }
+
+    /// Returns null if the loop has shut down.
+    public static @Nullable Future<?> scheduleCancellable(ScheduledExecutorService loop, long nanos, Runnable work) {
         try {
-            var unused = loop.schedule(work, nanos, TimeUnit.NANOSECONDS);
+            return loop.schedule(work, nanos, TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException ignored) {
-            // The loop has shut down, and its connections are closed.
+            return null;
         }
     }
 

@@ -32,7 +32,7 @@ import java.util.List;
 /// SYNC                0                       -
 /// HANDOVER            -1                      long successor
 /// HANDOVERREFUSED     -1                      the reason in UTF-8
-/// INSYNC              -1                      { long server }...
+/// INSYNC              a shared mark, or -1    { long server }...
 /// LASTMOVE            of the last move        -
 /// FLUSHED             of the last flushed txn -
 /// RENEWED             of the last expiry      -
@@ -66,7 +66,7 @@ final class LeaderPacketCodec {
             case Packet.HANDOVERREFUSED ->
                 new PeerMessage.HandOverRefused(new String(packet.requireData().readRest(), StandardCharsets.UTF_8));
             case Packet.LASTMOVE -> new PeerMessage.LastMove(zxid);
-            case Packet.INSYNC -> readInSync(packet.requireData());
+            case Packet.INSYNC -> readInSync(zxid, packet.requireData());
             case Packet.FLUSHED -> new PeerMessage.Flushed(zxid);
             case Packet.RENEWED -> new PeerMessage.Renewed(zxid);
             case Packet.EXPIRIES -> ExpiriesCodec.read(packet);
@@ -109,8 +109,8 @@ final class LeaderPacketCodec {
                 Packet.write(Packet.HANDOVERREFUSED, Packet.NO_ZXID, reason.getBytes(StandardCharsets.UTF_8), out);
             case PeerMessage.LastMove(Zxid zxid) -> Packet.write(Packet.LASTMOVE, zxid, out);
             case PeerMessage.Flushed(Zxid zxid) -> Packet.write(Packet.FLUSHED, zxid, out);
-            case PeerMessage.InSync(List<ServerId> voters) ->
-                Packet.writeServers(Packet.INSYNC, Packet.NO_ZXID, voters, out);
+            case PeerMessage.InSync(List<ServerId> voters, Zxid sharedMark) ->
+                Packet.writeServers(Packet.INSYNC, sharedMark, voters, out);
             case PeerMessage.Renewed(Zxid lastExpiry) -> Packet.write(Packet.RENEWED, lastExpiry, out);
             case PeerMessage.Expiries expiries -> ExpiriesCodec.write(expiries, out);
             case PeerMessage.Unrecognized(int type) -> Packet.write(type, Packet.NO_ZXID, out);
@@ -127,12 +127,12 @@ final class LeaderPacketCodec {
         return new PeerMessage.LeaderInfo(newEpoch, protocolVersion, longCounters, leader);
     }
 
-    private static PeerMessage.FromLeader readInSync(JuteReader data) {
+    private static PeerMessage.FromLeader readInSync(Zxid sharedMark, JuteReader data) {
         List<ServerId> voters = new ArrayList<>();
         while (data.remaining() > 0) {
             voters.add(new ServerId(data.readLong()));
         }
-        return new PeerMessage.InSync(voters);
+        return new PeerMessage.InSync(voters, sharedMark);
     }
 
     private static void writeLeaderInfo(PeerMessage.LeaderInfo info, JuteWriter out) {

@@ -22,7 +22,9 @@ public record PeerCapabilities(Set<Feature> features, int maxTxnBytes, int leade
         /// The follower reads FLUSHED.
         EARLY_COMMITS(8),
         /// The learner reads CONTROL, and may open a control connection.
-        CONTROL_CONNECTION(16);
+        CONTROL_CONNECTION(16),
+        /// The follower reads the mark in INSYNC, and accepts that the others take it for its own.
+        SHARED_MARKS(32);
 
         /// On the wire. A bit is never used for another feature.
         final long bit;

@@ -127,7 +127,14 @@ public sealed interface PeerMessage {
     record HandOverRefused(String reason) implements FromLeader {}
 
     /// INSYNC: the voters that keep up with the leader, including the leader. Sent when they change.
-    record InSync(List<ServerId> voters) implements FromLeader {
+    ///
+    /// @param sharedMark a committed txn that each of them has flushed, or {@link Zxid#UNKNOWN}. It is sent with
+    ///     each heartbeat while there are writes
+    record InSync(List<ServerId> voters, Zxid sharedMark) implements FromLeader {
+        public InSync(List<ServerId> voters) {
+            this(voters, Zxid.UNKNOWN);
+        }
+
         public InSync {
             voters = List.copyOf(voters);
         }

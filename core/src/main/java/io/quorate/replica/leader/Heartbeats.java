@@ -36,6 +36,7 @@ public final class Heartbeats {
     private final ListeningTime listening;
     private final LeaderTimeout leaderTimeout;
     private final Renewals renewals;
+    private final SharedMarks sharedMarks;
     private final RequestPipeline pipeline;
     private final OutstandingProposals proposals;
     private final Collection<Learner> learners;
@@ -54,6 +55,7 @@ public final class Heartbeats {
     public Heartbeats(
             ServerContext context, RequestPipeline pipeline, OutstandingProposals proposals, Renewals renewals) {
         this.renewals = renewals;
+        sharedMarks = new SharedMarks(context, proposals);
         leaderTimeout = context.leaderTimeout();
         settings = context.settings();
         history = context.history();
@@ -112,6 +114,7 @@ public final class Heartbeats {
             }
         }
         updateInSync();
+        sharedMarks.onHeartbeat(inSync);
         if (settings.failover().holdsClients()) {
             pipeline.onSessionsRenewed(quorumContactNanos);
         }

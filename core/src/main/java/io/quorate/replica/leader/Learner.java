@@ -168,6 +168,10 @@ public final class Learner {
         return !observer && capabilities.has(Feature.EARLY_COMMITS);
     }
 
+    boolean sharesMarks() {
+        return capabilities.has(Feature.SHARED_MARKS);
+    }
+
     void markKeepsExpiries() {
         keepsExpiries = true;
     }

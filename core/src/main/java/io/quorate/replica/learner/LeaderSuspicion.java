@@ -83,6 +83,10 @@ public final class LeaderSuspicion {
         leaderHasLeft = false;
         if (upToDate) {
             silence.onPacket();
+            if (leaderSendsHeartbeats) {
+                // Later than the next heartbeat, so that this timer wakes no server whose leader is well.
+                check.start(clock.nowNanos(), settings.heartbeatNanos() * 5 / 4);
+            }
         } else {
             silence.restart();
         }

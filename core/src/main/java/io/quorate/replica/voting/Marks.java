@@ -2,6 +2,7 @@ package io.quorate.replica.voting;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.peer.Progress.EpochStart;
 import io.quorate.protocol.peer.Progress.Mark;
@@ -40,6 +41,7 @@ final class Marks {
     private Mark accounted;
 
     private boolean hasJoined;
+    private boolean hasSynchronized;
     private final boolean wasStandalone;
 
     /// Whether the own mark is of damaged files, which are not loaded.
@@ -120,6 +122,35 @@ final class Marks {
         return mark != null && membership.configurations().isVoter(member) && !mark.equals(marks.put(member, mark));
     }
 
+    /// Whether the leader's packet tells each voter all that is new since this server has announced `before`.
+    boolean areCoveredBy(PeerMessage.InSync packet, Progress before) {
+        Zxid shared = packet.sharedMark();
+        for (ServerId voter : membership.configurations().voterIds()) {
+            Mark mark = marks.getOrDefault(voter, Mark.NONE);
+            Mark announced = before.markOf(voter);
+            if (!packet.voters().contains(voter)
+                    || mark.zxid().isAfter(shared)
+                    || mark.joinedMillis() != announced.joinedMillis()
+                    || announced.zxid().epoch() != shared.epoch()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// @return whether a mark has changed
+    boolean raiseOthersTo(Zxid shared) {
+        boolean changes = false;
+        for (ServerId voter : membership.configurations().voterIds()) {
+            Mark mark = marks.get(voter);
+            if (mark != null && !voter.equals(self) && shared.isAfter(mark.zxid())) {
+                marks.put(voter, new Mark(shared, mark.joinedMillis()));
+                changes = true;
+            }
+        }
+        return changes;
+    }
+
     boolean sharesAnEpochWith(@Nullable Progress theirs) {
         return theirs != null && !Collections.disjoint(epochs, theirs.epochs());
     }
@@ -127,6 +158,10 @@ final class Marks {
     /// Whether this server had come further than its files show. True only once for each mark.
     boolean takeProofOfRollback(Mark known) {
         long epoch = accounted.zxid().epoch();
+        if (hasSynchronized && history.lastLogged().epoch() == epoch) {
+            // A shared mark may include txns that this server has acknowledged, and has not seen committed.
+            account(new Mark(history.lastLogged(), 0));
+        }
         // Epochs and the roster are synced also with `forceSync=no`.
         boolean isBehind = (syncsLog
                         ? known.zxid().isAfter(accounted.zxid())
@@ -155,6 +190,7 @@ final class Marks {
 
     /// This server has the history of `leader`, or has established an epoch itself.
     void onSynchronized(ServerId leader, long wallMillis) {
+        hasSynchronized = true;
         account(new Mark(end(), 0));
         if (leader.equals(self)) {
             List<EpochStart> next = new ArrayList<>(epochs);

@@ -2,6 +2,7 @@ package io.quorate.replica.voting;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.PeerMessage.AckEpoch;
 import io.quorate.protocol.peer.Progress;
 import io.quorate.replica.Effect;
@@ -33,6 +34,9 @@ public final class Rollbacks {
     /// A copy that lacks only the txns of this last span may go unnoticed.
     private static final long ANNOUNCE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
+    /// Shared marks postpone an announcement for at most this long. A notification also has the summary of the history.
+    private static final long MAX_POSTPONED_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private final Marks marks;
     private final History history;
     private final Election election;
@@ -50,6 +54,12 @@ public final class Rollbacks {
     private boolean isUnsaved;
     private boolean isUnannounced;
     private long busySinceNanos;
+    private Progress announced = Progress.NONE;
+    private long announcedAtNanos;
+
+    /// The leader's packet of this step, if it has a shared mark.
+    private PeerMessage.@Nullable InSync shared;
+
     private final Timer savePause = new Timer(Timeout.MARKS_SAVE);
     private final Timer announcePause = new Timer(Timeout.MARKS_ANNOUNCE);
     private boolean hasRefusedTruncation;
@@ -104,6 +114,10 @@ public final class Rollbacks {
         isUnsaved |= isBroadcasting && member.equals(election.leader()) && marks.adoptEpochsOf(member);
     }
 
+    public void onInSync(PeerMessage.InSync packet) {
+        shared = packet.sharedMark().equals(Zxid.UNKNOWN) ? null : packet;
+    }
+
     /// Call after each step. A server that reconnects is sent the last notification again, so that must have its
     /// latest mark: this server also announces the marks that it has received.
     ///
@@ -118,18 +132,49 @@ public final class Rollbacks {
             isUnsaved = true;
             isUnannounced = true;
         }
+        if (shared != null && isBroadcasting) {
+            adopt(shared, now, announce);
+        }
+        shared = null;
         if (isUnsaved && (!savePause.isRunning(now) || !isBroadcasting)) {
             save(now);
         }
         if (isBroadcasting && isUnannounced && !announcePause.isRunning(now)) {
-            isUnannounced = false;
-            announcePause.start(now, announceNanos);
-            updateReport.run();
-            listeners.forEach(announce);
+            announce(now, announce);
         } else if (unanswered != null && election.isSearching()) {
             announce.accept(unanswered);
         }
         unanswered = null;
+    }
+
+    /// If the leader has told the others all that this server would, the timers wait for its next heartbeat.
+    private void adopt(PeerMessage.InSync packet, long now, Consumer<ServerId> announce) {
+        if (!marks.areCoveredBy(packet, announced)) {
+            announcePause.dueBy(announcedAtNanos + announceNanos);
+            return;
+        }
+        boolean isNew = marks.raiseOthersTo(packet.sharedMark());
+        isUnannounced |= isNew;
+        long lateNanos = announceNanos / 4;
+        if (isNew || isUnsaved) {
+            save(now);
+            if (savePause.atNanos() - now >= announceNanos) {
+                savePause.start(savePause.atNanos(), lateNanos);
+            }
+        }
+        if (isUnannounced && now - announcedAtNanos >= MAX_POSTPONED_NANOS) {
+            announce(now, announce);
+        }
+        announcePause.start(now, announceNanos + lateNanos);
+    }
+
+    private void announce(long now, Consumer<ServerId> announce) {
+        isUnannounced = false;
+        announced = marks.toReport();
+        announcedAtNanos = now;
+        announcePause.start(now, announceNanos);
+        updateReport.run();
+        listeners.forEach(announce);
     }
 
     private void save(long now) {

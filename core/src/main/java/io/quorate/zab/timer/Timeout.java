@@ -99,6 +99,8 @@ public enum Timeout {
     MARKS_SAVE,
     /// 200 ms, and at most a heartbeat. Changed marks may be announced again.
     MARKS_ANNOUNCE,
+    /// 1 s. The leader stops repeating a mark that all voters share.
+    MARKS_SHARE,
     /// Two ticks. The permission to lead alone ends.
     ORACLE_PERMISSION,
     /// Three times the duration of the last snapshot. The next one may start.

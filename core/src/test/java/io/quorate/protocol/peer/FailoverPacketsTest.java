@@ -35,6 +35,9 @@ class FailoverPacketsTest {
                         new PeerMessage.InSync(List.of(new ServerId(1), new ServerId(3)))),
                 Arguments.of("000003ef ffffffffffffffff ffffffff ffffffff", new PeerMessage.Renewed(Zxid.UNKNOWN)),
                 Arguments.of(EXPIRIES_BYTES, EXPIRIES),
+                Arguments.of(
+                        "000003ec 0000000100000005 00000000 ffffffff",
+                        new PeerMessage.InSync(List.of(), Zxid.of(1, 5))),
                 Arguments.of("000003f1 0000000100000005 ffffffff ffffffff", new PeerMessage.Flushed(Zxid.of(1, 5))),
                 Arguments.of("000003ed 0000000100000005 ffffffff ffffffff", new PeerMessage.LastMove(Zxid.of(1, 5))),
                 Arguments.of("000003ec ffffffffffffffff 00000000 ffffffff", new PeerMessage.InSync(List.of())));

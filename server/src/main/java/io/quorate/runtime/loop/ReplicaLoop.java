@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -35,6 +36,9 @@ public final class ReplicaLoop implements ReplicaAccess {
     /// A terminated event loop never runs a query, so queries time out.
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
 
+    /// A busy server moves its timers with each batch. Small moves and short timers are not worth a new wake-up.
+    private static final long MIN_POSTPONEMENT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
     private final Replica replica;
     private final ScheduledExecutorService eventLoop;
     private final EventInbox inbox;
@@ -46,6 +50,9 @@ public final class ReplicaLoop implements ReplicaAccess {
 
     /// When the next scheduled wake-up is due; `Long.MAX_VALUE` if none is scheduled.
     private long wakeUpNanos = Long.MAX_VALUE;
+
+    private @Nullable Future<?> wakeUp;
+    private boolean isWakeUpDistant;
 
     /// Whether the next iteration is scheduled. If each timer started another chain of iterations, a saturated server
     /// would poll its sockets ever less often.
@@ -183,17 +190,23 @@ public final class ReplicaLoop implements ReplicaAccess {
         executor.execute(effects.drain());
     }
 
-    /// Schedules a wake-up only if it is earlier than the pending one. Waking too early is harmless.
+    /// Waking too early is harmless, but it is most of what an idle server costs.
     private void scheduleWakeUp() {
         long wake = Math.min(replica.wakeAtNanos(), executor.wakeAtNanos());
-        if (wake < wakeUpNanos) {
+        if (wake < wakeUpNanos || (wake - MIN_POSTPONEMENT_NANOS > wakeUpNanos && isWakeUpDistant)) {
+            if (wakeUp != null) {
+                wakeUp.cancel(false);
+            }
+            long delayNanos = wake - System.nanoTime();
             wakeUpNanos = wake;
-            EventLoops.schedule(eventLoop, wake - System.nanoTime(), () -> {
-                if (wakeUpNanos == wake) {
-                    wakeUpNanos = Long.MAX_VALUE;
-                    runIteration();
-                }
-            });
+            isWakeUpDistant = delayNanos > MIN_POSTPONEMENT_NANOS;
+            wakeUp = wake == Long.MAX_VALUE
+                    ? null
+                    : EventLoops.scheduleCancellable(eventLoop, delayNanos, () -> {
+                        wakeUp = null;
+                        wakeUpNanos = Long.MAX_VALUE;
+                        runIteration();
+                    });
         }
     }
 }

@@ -37,7 +37,8 @@ public final class Connecting extends FollowerPhase {
                     context.membership().config().version(),
                     PeerCapabilities.ofServer(context.settings().txns().maxReadBytes())
                             .with(PeerCapabilities.Feature.EARLY_COMMITS, true)
-                            .with(PeerCapabilities.Feature.CONTROL_CONNECTION, true),
+                            .with(PeerCapabilities.Feature.CONTROL_CONNECTION, true)
+                            .with(PeerCapabilities.Feature.SHARED_MARKS, true),
                     context.standing().report()));
         }
         return this;

@@ -72,7 +72,10 @@ public final class Replicating extends LoggingPhase {
             case PeerMessage.Flushed(Zxid zxid) -> flushedByLeader = zxid;
             case PeerMessage.Renewed renewed -> observers.onRenewed(renewed);
             case PeerMessage.Expiries expiries -> context.expiries().apply(expiries);
-            case PeerMessage.InSync(List<ServerId> voters) -> inSync = voters;
+            case PeerMessage.InSync packet -> {
+                inSync = packet.voters();
+                context.standing().rollbacks().onInSync(packet);
+            }
             case PeerMessage.HandOver(ServerId successor) ->
                 handedOverTo = context.membership().config().mayLead(successor) ? successor : null;
             case PeerMessage.HandOverRefused(String reason) ->

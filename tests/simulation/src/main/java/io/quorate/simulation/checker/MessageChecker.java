@@ -136,7 +136,7 @@ record MessageChecker(
             case PeerMessage.Trunc(Zxid zxid) -> checkOwn(leader, proposals.require(zxid, "offers", leader));
             case PeerMessage.Snap(Zxid zxid, var _) -> checkOwn(leader, proposals.require(zxid, "offers", leader));
             case PeerMessage.Flushed _ -> counters.count("early commit allowed");
-            case PeerMessage.InSync(List<ServerId> voters) -> checkInSync(leader, voters);
+            case PeerMessage.InSync(List<ServerId> voters, Zxid _) -> checkInSync(leader, voters);
             case PeerMessage.UpToDate _,
                     PeerMessage.LeaderPing _,
                     PeerMessage.Synced _,

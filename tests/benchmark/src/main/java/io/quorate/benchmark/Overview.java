@@ -54,6 +54,10 @@ final class Overview {
             new Line("one server: one client writes", "set-1", P50),
             new Line("one server: one client reads", "get-1", P50));
 
+    private static final List<Line> QUIET = List.of(
+            new Line("5 writes per second", "quiet-5-writes", Quantity.QUIET_CPU),
+            new Line("no writes", "quiet-no-writes", Quantity.QUIET_CPU));
+
     private static final List<Line> RECIPES = List.of(
             new Line("lock: handovers per second", "recipe-lock", OPERATIONS),
             new Line("200 threads in 4 processes: handovers per second", "recipe-threads", OPERATIONS),
@@ -149,6 +153,9 @@ final class Overview {
                 + section("Latency", """
                         One request at a time. At half load, one client or 30 write at a fixed rate: half of the slowest server's throughput.
                         """, table("median, ms", LATENCY), table("p99.9, ms", with(P999, LATENCY)))
+                + section("A quiet ensemble", """
+                        Three servers with 60 sessions. Each session has an ephemeral znode, and pings every ten seconds.
+                        """, table("CPU time of all servers, ms per second", QUIET))
                 + CoresTable.of(summary, origin)
                 + FailoverTable.of(summary, origin)
                 + NoisyClientTable.of(summary, origin)

@@ -24,6 +24,7 @@ import io.quorate.benchmark.workload.LeaderFault;
 import io.quorate.benchmark.workload.Memory;
 import io.quorate.benchmark.workload.NoisyClient;
 import io.quorate.benchmark.workload.NoisyClient.Noise;
+import io.quorate.benchmark.workload.QuietEnsemble;
 import io.quorate.benchmark.workload.Recipe;
 import io.quorate.benchmark.workload.Restart;
 import io.quorate.benchmark.workload.Sessions;
@@ -39,7 +40,7 @@ final class Steps {
     private static final EnsembleSpec STANDALONE_8_CORES = STANDALONE.withProcessors(8);
     private static final EnsembleSpec ENSEMBLE_8_CORES = ENSEMBLE.withProcessors(8);
 
-    /// `quorate bench` without options: the figures of `performance.md`, in about 45 minutes on two processors.
+    /// `quorate bench` without options: the figures of `performance.md`, in about 55 minutes on two processors.
     ///
     /// New servers are warmed up four times as long as a step says. A step has a short warm-up only if
     /// those before have run the same requests, or if it does not depend on the speed of the code. Writes
@@ -56,6 +57,8 @@ final class Steps {
             new Step("ensemble-set-1-follower", 3, 1, 1, load(SET, 1, 1, ENSEMBLE, FOLLOWER)),
             new Step("ensemble-set-1-paced", 5, 5, 1, new FixedRateLoad(load(SET, 1, 1, ENSEMBLE, LEADER))),
             new Step("ensemble-set-1-follower-paced", 3, 2, 1, new FixedRateLoad(load(SET, 1, 1, ENSEMBLE, FOLLOWER))),
+            new Step("quiet-5-writes", 3, 15, 10, new QuietEnsemble(5)),
+            new Step("quiet-no-writes", 3, 15, 1, new QuietEnsemble(0)),
             // Large values come last, as they leave the most data behind.
             new Step("ensemble-set-10k-10x10-spread", 3, 2, 3, load(SET_10K, 10, 10, ENSEMBLE, SPREAD)),
             new Step("set-30x10", 5, 2, 8, load(SET, 30, 10, STANDALONE, LEADER)),

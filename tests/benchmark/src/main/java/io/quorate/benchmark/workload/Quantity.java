@@ -7,6 +7,7 @@ public enum Quantity {
     REPLICA_CPU("replica us/op", "CPU time of the leader's replica thread per operation, µs"),
     CLIENT_LOOPS_CPU("loops us/op", "CPU time of the leader's event loops for clients per operation, µs"),
     OTHER_THREADS_CPU("others us/op", "CPU time of the leader's other threads per operation, without the JIT, µs"),
+    QUIET_CPU("CPU ms/s", "CPU time of all servers per second, ms"),
     CLIENT_CPU("client CPU us/op", "CPU time of the client library per operation, µs"),
     P50("p50 ms", "Median latency, ms"),
     /// Latency divided by the round-trip time between servers.

@@ -51,7 +51,7 @@ public final class BenchmarkMain implements Callable<Integer> {
     @Option(
             names = "--all",
             description = "Runs all workloads, which takes about an hour. Without --all and --only, the default run"
-                    + " measures the figures of docs/performance.md in about 45 minutes.")
+                    + " measures the figures of docs/performance.md in about 55 minutes.")
     private boolean all;
 
     @Option(names = "--list", description = "Lists the workloads and exits.")

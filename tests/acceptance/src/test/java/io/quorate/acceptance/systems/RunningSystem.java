@@ -2,7 +2,6 @@ package io.quorate.acceptance.systems;
 
 import io.quorate.acceptance.harness.InteractiveProcess;
 import io.quorate.acceptance.harness.Testbed;
-/// A driver with its system, which it writes to all the time. Their logs are in the test's directory.
 import io.quorate.harness.Command;
 import io.quorate.harness.Ports;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+/// A driver with its system, which it writes to all the time. Their logs are in the test's directory.
 final class RunningSystem {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final int PORTS = 6;
@@ -43,8 +43,8 @@ final class RunningSystem {
                 system.title));
         driver = testbed.closing(InteractiveProcess.with(system.java(arguments), directory));
         // Otherwise the driver would restart the processes that are killed before it.
-        AutoCloseable _ = testbed.closing(() ->
-                Command.of("kill", "-STOP", "" + driver.pid()).in(directory).run());
+        Command freeze = Command.of("kill", "-STOP", "" + driver.pid()).in(directory);
+        AutoCloseable _ = testbed.closing(freeze::run);
         awaitProgress();
     }
 

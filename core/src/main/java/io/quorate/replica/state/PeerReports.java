@@ -95,6 +95,8 @@ public final class PeerReports {
     public void onRoster(ServerId from, PeerReport report) {
         if (report.recoveredEpoch() > recoveredEpoch) {
             recoveredEpoch = report.recoveredEpoch();
+            // If this server already has the recovered history, it must list itself again.
+            enrolledIn = null;
             former.clear();
             reportedFormer.clear();
         }

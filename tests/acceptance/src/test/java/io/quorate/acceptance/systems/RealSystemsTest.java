@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -49,8 +48,9 @@ final class RealSystemsTest extends OnTestbed {
     /// Those of this part of the long check. `-Dsystems=Kafka|Solr` selects some.
     static List<RealSystem> systems() {
         String[] shard = System.getProperty("tests.shard", "1/1").split("/", -1);
-        return Stream.of(RealSystem.values())
-                .filter(system -> system.ordinal() % Integer.parseInt(shard[1]) + 1 == Integer.parseInt(shard[0]))
+        List<RealSystem> all = List.of(RealSystem.values());
+        return all.stream()
+                .filter(system -> all.indexOf(system) % Integer.parseInt(shard[1]) + 1 == Integer.parseInt(shard[0]))
                 .filter(system -> system.title.matches(System.getProperty("systems", ".*")))
                 .toList();
     }

@@ -190,7 +190,7 @@ public final class ReplicaLoop implements ReplicaAccess {
         executor.execute(effects.drain());
     }
 
-    /// Waking too early is harmless, but it is most of what an idle server costs.
+    /// Waking too early is harmless, but costs an idle server CPU time.
     private void scheduleWakeUp() {
         long wake = Math.min(replica.wakeAtNanos(), executor.wakeAtNanos());
         if (wake < wakeUpNanos || (wake - MIN_POSTPONEMENT_NANOS > wakeUpNanos && isWakeUpDistant)) {

@@ -72,7 +72,8 @@ final class ScenariosTest {
         try (RecipeClient client = connector(Library.CURATOR).connect(0)) {
             client.register(expected);
             var consumer = new RegistryRestart.Consumer(client);
-            assertThat(consumer.sees(Set.of(expected))).isTrue();
+            // The start of Curator's cache can return before the cache is filled.
+            Eventually.holds("the view is right", () -> consumer.sees(Set.of(expected)));
             assertThat(consumer.sees(Set.of(new RecipeClient.Instance("a", "10.0.0.1", 2))))
                     .isFalse();
             assertThat(consumer.sees(Set.of())).isFalse();

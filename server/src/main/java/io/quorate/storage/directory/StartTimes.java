@@ -27,9 +27,11 @@ public record StartTimes(NumberFile file) {
     long recordStart(long wallMillis) {
         try {
             OptionalLong previousStart = previousStart();
+            // The jitter tells apart two starts on copies of one file, as after a rollback of the disk.
+            long intervalMillis = MIN_INTERVAL_MILLIS + Math.floorMod(wallMillis, MIN_INTERVAL_MILLIS);
             long startMillis = previousStart.isEmpty()
                     ? wallMillis
-                    : Math.max(wallMillis, previousStart.getAsLong() + MIN_INTERVAL_MILLIS);
+                    : Math.max(wallMillis, previousStart.getAsLong() + intervalMillis);
             file.write(startMillis);
             return startMillis;
         } catch (IOException cause) {

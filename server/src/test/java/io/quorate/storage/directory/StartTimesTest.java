@@ -38,6 +38,16 @@ class StartTimesTest {
     }
 
     @Test
+    void aCopyOfTheFileGivesAnotherTimeThoughTheClockWasSetBack() {
+        begin(NOON);
+        long first = begin(NOON - 3_600_000);
+        directory.write(StartTimes.NAME, "no time");
+        assertThat(begin(NOON)).isEqualTo(NOON);
+
+        assertThat(begin(NOON - 3_587_655)).isGreaterThan(NOON).isNotEqualTo(first);
+    }
+
+    @Test
     void quickRestartsGetDistantTimes() {
         begin(NOON);
         assertThat(begin(NOON + 1)).isGreaterThan(NOON + 5_000);

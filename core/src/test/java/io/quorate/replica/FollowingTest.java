@@ -17,6 +17,7 @@ import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
@@ -244,6 +245,18 @@ final class FollowingTest {
         assertThat(acceptedConnections()).isEmpty();
         follower.step(yes);
         assertThat(acceptedConnections()).containsExactly(second);
+    }
+
+    /// A follower that is far behind would otherwise keep the session of a dead client alive.
+    @Test
+    void aSessionOfAnotherServerIsNotRenewedByItsCreation() {
+        followInBroadcast();
+        receive(new PeerMessage.Proposal(txn(1)), new PeerMessage.Commit(START.next()));
+        sent();
+
+        receive(new PeerMessage.LeaderPing(START.next()));
+
+        assertThat(sent()).containsExactly(new PeerMessage.LearnerPing(START.next(), Map.of()));
     }
 
     /// Another server created the session, and the client arrives here before the txn does.

@@ -1,6 +1,7 @@
 package io.quorate.replica.roles.follower;
 
 import io.quorate.model.Sentence;
+import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
@@ -20,6 +21,7 @@ import java.util.function.Consumer;
 /// Applies committed txns on a learner, and passes them to its clients and observers. The leader's replies to syncs and
 /// revalidations are passed on between the same txns as the leader has sent them.
 final class CommittedTxns {
+    private final ServerId self;
     private final History history;
     private final RequestPipeline pipeline;
     private final RequestForwarding forwarding;
@@ -39,6 +41,7 @@ final class CommittedTxns {
             ObserverMaster observers,
             boolean mayBeFuzzy,
             Consumer<Sentence> onMismatch) {
+        self = context.settings().self();
         history = context.history();
         expiries = context.expiries();
         this.pipeline = pipeline;
@@ -83,7 +86,9 @@ final class CommittedTxns {
     }
 
     private void onApplied(LoggedTxn txn, Applied applied) {
-        if (txn.txn() instanceof Txn.CreateSession(int timeoutMillis)) {
+        if (txn.txn() instanceof Txn.CreateSession(int timeoutMillis)
+                && txn.header().session().isMadeBy(self)) {
+            // Its client counts the timeout from the reply that follows.
             forwarding.touch(txn.header().session(), timeoutMillis);
         } else if (txn.txn() instanceof Txn.CloseSession) {
             expiries.remove(txn.header().session());

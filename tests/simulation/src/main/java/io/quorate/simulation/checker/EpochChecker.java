@@ -7,6 +7,7 @@ import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 import io.quorate.simulation.report.Guarantee;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -30,6 +31,13 @@ final class EpochChecker {
 
     boolean isEstablished(long epoch) {
         return established.containsKey(epoch);
+    }
+
+    /// After a majority has lost data, an epoch that was never established and that no disk knows may begin again.
+    void onRollCall(Collection<TrackedServer> servers) {
+        starts.keySet()
+                .removeIf(epoch -> !isEstablished(epoch)
+                        && servers.stream().allMatch(server -> server.disk.acceptedEpoch() < epoch));
     }
 
     // ---- leader

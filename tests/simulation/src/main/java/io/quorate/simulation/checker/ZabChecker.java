@@ -251,6 +251,7 @@ public final class ZabChecker implements SimulationListener {
     private void onEffect(TrackedServer server, Effect effect) {
         switch (effect) {
             case Effect.Append(LoggedTxn txn) -> append(server, txn);
+            case Effect.HistoryChosen _ -> epochs.onRollCall(servers.values());
             case Effect.SaveEpochs(long accepted, long current) -> {
                 epochs.onSaveCurrentEpoch(server, current);
                 server.disk.saveEpochs(accepted, current);

@@ -37,7 +37,7 @@ final class SharedMarks {
         }
         if (repetition.isRunning(now) && allFollowersShareMarks()) {
             PeerMessage.InSync packet = new PeerMessage.InSync(inSync, mark);
-            context.standing().rollbacks().onInSync(packet);
+            context.standing().announcer().onInSync(packet);
             for (Learner learner : proposals.learners()) {
                 if (learner.getsHeartbeats() && !learner.isObserver()) {
                     learner.send(packet);

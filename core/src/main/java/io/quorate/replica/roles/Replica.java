@@ -151,7 +151,7 @@ public final class Replica {
             transitionTo(Looking.withoutVote(context, pipeline));
         }
         context.disk().check();
-        context.standing().rollbacks().afterStep(role.isBroadcasting(), announceState);
+        context.standing().announcer().afterStep(role.isBroadcasting(), announceState);
         if (context.memory().review(role.isBroadcasting())) {
             context.standing().publish();
         }
@@ -309,7 +309,7 @@ public final class Replica {
     /// When the next {@link Event.Tick} is due, in monotonic nanoseconds; `Long.MAX_VALUE` if no timer is pending.
     public long wakeAtNanos() {
         long roleNanos =
-                Math.min(role.wakeAtNanos(), context.standing().rollbacks().wakeAtNanos());
+                Math.min(role.wakeAtNanos(), context.standing().announcer().wakeAtNanos());
         return Math.min(context.disk().wakeAtNanos(), Math.min(roleNanos, pipeline.wakeAtNanos()));
     }
 

@@ -41,6 +41,7 @@ public final class Standing {
     private final LocalSessions localSessions;
     private final Lineage lineage;
     private final Marks marks;
+    private final MarkAnnouncer announcer;
     private final Rollbacks rollbacks;
     private final Election election;
     private final ReplicaClock clock;
@@ -76,7 +77,8 @@ public final class Standing {
         marks = new Marks(self, recovered, history, membership, reports);
         lineage = new Lineage(self, recovered.readable(), history, membership, reports, marks, clock);
         state = initialState(recovered, reports.recoveredEpoch());
-        rollbacks = new Rollbacks(settings, marks, history, election, clock, outbox, this::updateReport);
+        announcer = new MarkAnnouncer(settings, marks, election, clock, outbox, this::updateReport);
+        rollbacks = new Rollbacks(settings, marks, history, election, clock, outbox, announcer);
         updateReport();
     }
 
@@ -92,6 +94,10 @@ public final class Standing {
 
     public VotingState state() {
         return state;
+    }
+
+    public MarkAnnouncer announcer() {
+        return announcer;
     }
 
     public Rollbacks rollbacks() {
@@ -129,10 +135,10 @@ public final class Standing {
             Progress progress = theirs.progress();
             if (isForeign) {
                 // Its marks are of other servers with the same ids.
-                rollbacks.onReport(from, progress == null ? null : new Progress(Map.of(), progress.epochs()));
+                announcer.onReport(from, progress == null ? null : new Progress(Map.of(), progress.epochs()));
                 checkLineage(from, Objects.requireNonNull(theirHistory), theirs.recoveredEpoch());
             } else {
-                rollbacks.onReport(from, progress);
+                announcer.onReport(from, progress);
                 checkOwnMark(from, progress);
             }
         }
@@ -160,7 +166,7 @@ public final class Standing {
 
     /// Not for a server that has its leader's history: it has nothing to wait for.
     private void checkOwnMark(ServerId from, @Nullable Progress theirs) {
-        Progress.Mark known = theirs == null || rollbacks.isBroadcasting() ? Progress.Mark.NONE : theirs.markOf(self);
+        Progress.Mark known = theirs == null || announcer.isBroadcasting() ? Progress.Mark.NONE : theirs.markOf(self);
         if (marks.takeProofOfRollback(known) && history.currentEpoch() > 0 && mayLoseWrites()) {
             abstain(
                     Rejoin.OUTDATED,

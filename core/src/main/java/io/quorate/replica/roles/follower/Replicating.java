@@ -74,7 +74,7 @@ public final class Replicating extends LoggingPhase {
             case PeerMessage.Expiries expiries -> context.expiries().apply(expiries);
             case PeerMessage.InSync packet -> {
                 inSync = packet.voters();
-                context.standing().rollbacks().onInSync(packet);
+                context.standing().announcer().onInSync(packet);
             }
             case PeerMessage.HandOver(ServerId successor) ->
                 handedOverTo = context.membership().config().mayLead(successor) ? successor : null;

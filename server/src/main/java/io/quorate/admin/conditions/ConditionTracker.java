@@ -29,8 +29,13 @@ public final class ConditionTracker {
         checks.add(check);
     }
 
+    /// Whether the last evaluation has found anything, even if its condition has not begun yet.
+    public synchronized boolean hasCauses() {
+        return !causes.isEmpty();
+    }
+
     /// Evaluates the checks and returns the conditions, the most severe first. The delays rely on a call about
-    /// every second.
+    /// every second while there are causes.
     public synchronized List<Condition> current() {
         long now = nanoClock.getAsLong();
         Map<String, Condition> found = new HashMap<>();

@@ -25,12 +25,18 @@ public final class QuantileWindow {
     /// Oldest first. The initial baseline is empty.
     private final Deque<Map<Series, Distribution.Baseline>> baselines = new ArrayDeque<>();
 
+    private volatile boolean isUsed;
+
     public QuantileWindow(ServerStats stats) {
         this.stats = stats;
         baselines.add(Map.of());
     }
 
+    /// Does nothing before the first scrape, as most servers never get one.
     public void advance() {
+        if (!isUsed) {
+            return;
+        }
         Map<Series, Distribution.Baseline> now = new HashMap<>();
         Monitor.summaries(stats, stats.connections())
                 .forEach((name, series) -> series.forEach((key, value) -> {
@@ -49,6 +55,7 @@ public final class QuantileWindow {
 
     /// The part of `all` that was measured within the window.
     synchronized Distribution recent(String name, String key, Distribution all) {
+        isUsed = true;
         Distribution.Baseline baseline = baselines.getFirst().get(new Series(name, key));
         return baseline == null ? all : all.since(baseline);
     }

@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 public final class ReloadRequests {
     private static final Logger LOG = LoggerFactory.getLogger(ReloadRequests.class);
 
-    /// How often a server calls {@link #answerNew}.
-    public static final Duration INTERVAL = Duration.ofMillis(250);
+    /// How often a server calls {@link #answerNew}. The command of each release waits at least a second.
+    public static final Duration INTERVAL = Duration.ofMillis(500);
 
     private static final Pattern NAME = Pattern.compile("reload-[0-9a-f-]{36}\\.(request|draft|reply)");
     private static final Duration ABANDONED_AFTER = Duration.ofMinutes(10);

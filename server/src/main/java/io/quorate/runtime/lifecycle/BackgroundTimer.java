@@ -25,17 +25,16 @@ public final class BackgroundTimer {
 
     /// A failure of `work` is logged, and does not end the repetition.
     public void repeat(Duration firstPause, Duration pause, Runnable work) {
-        Runnable guarded = () -> {
-            try {
-                work.run();
-            } catch (RuntimeException e) {
-                LOG.warn(
-                        "The background task {} has failed",
-                        Thread.currentThread().getName(),
-                        e);
-            }
-        };
-        var unused =
-                thread.scheduleWithFixedDelay(guarded, firstPause.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
+        var unused = thread.scheduleWithFixedDelay(
+                () -> runLogged(work), firstPause.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /// For a part of the repeated work whose failure must not skip the other parts.
+    public static void runLogged(Runnable work) {
+        try {
+            work.run();
+        } catch (RuntimeException e) {
+            LOG.warn("The background task {} has failed", Thread.currentThread().getName(), e);
+        }
     }
 }

@@ -16,6 +16,8 @@ import io.quorate.admin.conditions.LostWritesCheck;
 import io.quorate.admin.conditions.RejoiningCheck;
 import io.quorate.admin.conditions.Severity;
 import io.quorate.model.Sentence;
+import io.quorate.model.ServerId;
+import io.quorate.replica.Status;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.lifecycle.BackgroundTimer;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
@@ -34,22 +36,50 @@ import org.slf4j.event.Level;
 public final class ConditionMonitor {
     private static final Logger LOG = LoggerFactory.getLogger("io.quorate.Conditions");
 
-    private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(5);
-    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final int SAMPLE_SECONDS = 5;
 
-    private ConditionMonitor() {}
+    private final LiveServerStats stats;
+    private final List<ConditionCheck> checks;
+
+    /// The last advice of each condition that has begun.
+    private final Map<String, Sentence> logged = new HashMap<>();
+
+    private long seconds;
+    private List<ServerId> inSync = List.of();
+
+    private ConditionMonitor(LiveServerStats stats, List<ConditionCheck> checks) {
+        this.stats = stats;
+        this.checks = checks;
+    }
 
     /// @param lostWrites the files with writes that the ensemble has lost; null if there are none
     /// @param shutdown receives the thread
     public static void start(LiveServerStats stats, Supplier<@Nullable String> lostWrites, ShutdownSequence shutdown) {
-        BackgroundTimer timer = new BackgroundTimer("conditions", shutdown);
-        for (ConditionCheck check : checks(stats, lostWrites)) {
-            stats.conditionTracker().add(check);
-            timer.repeat(SECOND, SAMPLE_INTERVAL, () -> check.sample(System.nanoTime()));
+        List<ConditionCheck> checks = checks(stats, lostWrites);
+        checks.forEach(stats.conditionTracker()::add);
+        new BackgroundTimer("conditions", shutdown)
+                .repeat(Duration.ofSeconds(1), new ConditionMonitor(stats, checks)::onSecond);
+    }
+
+    /// A healthy server evaluates its checks only after their samples, and whenever somebody asks.
+    private void onSecond() {
+        boolean samples = seconds++ % SAMPLE_SECONDS == 0;
+        if (samples) {
+            checks.forEach(check -> BackgroundTimer.runLogged(() -> check.sample(System.nanoTime())));
         }
-        timer.repeat(ClientSampler.INTERVAL, stats::sampleClients);
-        Map<String, Sentence> logged = new HashMap<>();
-        timer.repeat(SECOND, () -> logChanges(stats, logged));
+        if (seconds % ClientSampler.INTERVAL.toSeconds() == 0) {
+            BackgroundTimer.runLogged(stats::sampleClients);
+        }
+        Status status = stats.status();
+        if (samples
+                || !status.serving()
+                || !status.inSync().equals(inSync)
+                || stats.diskCondition().isStalled()
+                || !logged.isEmpty()
+                || stats.conditionTracker().hasCauses()) {
+            inSync = status.inSync();
+            logChanges();
+        }
     }
 
     private static List<ConditionCheck> checks(LiveServerStats stats, Supplier<@Nullable String> lostWrites) {
@@ -80,8 +110,7 @@ public final class ConditionMonitor {
                 new DigestMismatchCheck(stats.measurements()));
     }
 
-    /// @param logged the last advice of each condition that has begun
-    private static void logChanges(LiveServerStats stats, Map<String, Sentence> logged) {
+    private void logChanges() {
         if (stats.isStopping()) {
             return;
         }

@@ -102,6 +102,10 @@ final class PrometheusTest {
 
         IntStream.range(0, 1000).forEach(_ -> measurements.recordDuration(Metric.PROPOSAL_LATENCY, 100_000));
         aMinutePasses.run();
+        aMinutePasses.run();
+        assertThat(lines(prometheus)).as("the first scrape").contains("proposal_latency{quantile=\"0.99\"} 0.1");
+
+        aMinutePasses.run();
         measurements.recordDuration(Metric.PROPOSAL_LATENCY, 200_000_000);
         assertThat(lines(prometheus)).contains("proposal_latency{quantile=\"0.99\"} 0.1");
 

@@ -90,8 +90,8 @@ record ServerAssembly(
         Replica replica = replica(recovered, directory.recordStart(System.currentTimeMillis()));
         LiveServerStats stats = new LiveServerStats(config, Version.current().line(), measurements, replica);
         diskCare.publishStart(stats.diskCondition());
-        EventInbox inbox = new EventInbox();
         SocketLoops loops = SocketLoops.forThisMachine();
+        EventInbox inbox = new EventInbox(loops::inReplicaLoop);
         shutdown.add(loops::close);
         SnapshotThread snapshots = new SnapshotThread(
                 directory, inbox::postWithoutBlocking, measurements, stats.diskCondition(), fatalErrors);
@@ -139,6 +139,7 @@ record ServerAssembly(
                 saslExchanges(inbox, audit),
                 peers,
                 storage,
+                loops::blockReplicaLoop,
                 stats,
                 replicaMetrics,
                 replicaLogger);

@@ -19,13 +19,13 @@ public final class SocketLoops implements AutoCloseable {
     /// The same as {@link #clients} if the replica has no loop of its own.
     private final EventLoopGroup replicaGroup;
 
-    private final EventLoop replica;
+    private final BlockableEventLoop replica;
 
     /// @param threads the number of loops that serve clients
     public SocketLoops(int threads) {
-        clients = EventLoops.named("sockets", threads);
-        replicaGroup = threads < MIN_LOOPS_FOR_OWN_REPLICA_LOOP ? clients : EventLoops.named("replica", 1);
-        replica = (EventLoop) replicaGroup.iterator().next();
+        clients = BlockableEventLoop.group("sockets", threads);
+        replicaGroup = threads < MIN_LOOPS_FOR_OWN_REPLICA_LOOP ? clients : BlockableEventLoop.group("replica", 1);
+        replica = (BlockableEventLoop) replicaGroup.iterator().next();
     }
 
     /// Serves clients with half of the processors, from 1 to 8, and leaves the rest to other threads.
@@ -36,6 +36,15 @@ public final class SocketLoops implements AutoCloseable {
     /// The loop that the replica runs on. Each iteration first polls the sockets and then runs the queued tasks.
     public ScheduledExecutorService replicaLoop() {
         return replica;
+    }
+
+    public boolean inReplicaLoop() {
+        return replica.inEventLoop();
+    }
+
+    /// See {@link BlockableEventLoop#executeBlocking}.
+    public void blockReplicaLoop(Runnable call) {
+        replica.executeBlocking(call);
     }
 
     public EventLoopGroup forClients() {

@@ -19,6 +19,8 @@ public final class Mailbox<T> {
     private final AtomicLong weight = new AtomicLong();
     private boolean closed;
     private boolean woken;
+    private boolean isConsumerWaiting;
+    private boolean isPaused;
 
     /// The items of one {@link #add}. They stay together, so that the lock is not held for each.
     private record Batch<T>(List<T> items, long weight) {}
@@ -60,9 +62,11 @@ public final class Mailbox<T> {
     public List<T> take(long batchWeight) {
         lock.lock();
         try {
-            while (queue.isEmpty() && !closed && !woken) {
+            isConsumerWaiting = true;
+            while (isPaused || !hasNews()) {
                 notEmpty.awaitUninterruptibly();
             }
+            isConsumerWaiting = false;
             woken = false;
             List<T> taken = List.of();
             long takenWeight = 0;
@@ -77,6 +81,35 @@ public final class Mailbox<T> {
             }
             weight.addAndGet(-takenWeight);
             return taken;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private boolean hasNews() {
+        return !queue.isEmpty() || closed || woken;
+    }
+
+    /// If the consumer has done all its work, keeps it waiting until {@link #resume}, and returns true. The caller can
+    /// then work in its place.
+    boolean tryPause() {
+        lock.lock();
+        try {
+            boolean isIdle = isConsumerWaiting && !isPaused && !hasNews();
+            isPaused |= isIdle;
+            return isIdle;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    void resume() {
+        lock.lock();
+        try {
+            isPaused = false;
+            if (hasNews()) {
+                notEmpty.signal();
+            }
         } finally {
             lock.unlock();
         }

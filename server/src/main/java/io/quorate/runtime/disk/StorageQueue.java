@@ -3,6 +3,7 @@ package io.quorate.runtime.disk;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /// Hands commands and tasks to the storage thread.
@@ -17,6 +18,26 @@ final class StorageQueue<T> {
     void addTask(Runnable task) {
         tasks.add(task);
         mailbox.wake();
+    }
+
+    /// If the storage thread is idle, has `executor` run `work` in its place, and returns true. Later commands wait.
+    boolean tryBypass(Runnable work, Executor executor) {
+        if (!mailbox.tryPause()) {
+            return false;
+        }
+        executor.execute(() -> {
+            try {
+                work.run();
+            } catch (RuntimeException | Error failure) {
+                // Tasks run first, so the storage thread fails before it executes another command.
+                addTask(() -> {
+                    throw failure;
+                });
+            } finally {
+                mailbox.resume();
+            }
+        });
+        return true;
     }
 
     /// The storage thread's work. Returns when the mailbox is closed and empty.

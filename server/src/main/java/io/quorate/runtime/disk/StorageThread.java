@@ -11,6 +11,7 @@ import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.tree.TtlForms;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,14 @@ public final class StorageThread {
     /// The memory overhead of a queued command. On a leader, it includes a version of the tree.
     private static final int ITEM_BYTES = 512;
 
+    /// With a slower disk, the two thread switches that an inline flush saves do not matter.
+    private static final long MAX_INLINE_FLUSH_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    /// After a longer pause, an inline flush would have to wake the thread that watches it.
+    private static final long MAX_INLINE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    private static final int MAX_INLINE_BYTES = 16 << 10;
+
     private final DataDirectory directory;
     private final StorageWork storageWork;
     private volatile long flushWarningNanos;
@@ -44,6 +53,8 @@ public final class StorageThread {
 
     /// When the oldest queued command was added; 0 if none is queued. A race may record a later command instead.
     private volatile long oldestNanos;
+
+    private volatile long inlineUntilNanos = System.nanoTime();
 
     /// @param membership null if reconfiguration is disabled
     /// @param done receives the completion events; must not block on this thread
@@ -97,6 +108,19 @@ public final class StorageThread {
         mailbox.add(commands);
     }
 
+    /// Like {@link #add}, but has `caller` flush a single small txn if it closely follows a quick flush.
+    public void addOrFlushInline(List<Effect.StorageCommand> commands, Executor caller) {
+        if (commands.size() == 1
+                && commands.getFirst() instanceof Effect.Append append
+                && append.txn().encoded().length <= MAX_INLINE_BYTES) {
+            long now = System.nanoTime();
+            if (now - inlineUntilNanos < 0 && queue.tryBypass(() -> execute(List.of(append), now), caller)) {
+                return;
+            }
+        }
+        add(commands);
+    }
+
     /// Runs `task` on this thread, between two batches. The caller must be the thread that calls {@link #add}.
     public void addTask(Runnable task) {
         queue.addTask(task);
@@ -109,13 +133,13 @@ public final class StorageThread {
     private void execute(List<Effect.StorageCommand> commands) {
         long waitedSinceNanos = oldestNanos;
         oldestNanos = 0;
-        storageWork.execute(commands);
-        recordMetrics(commands.size(), waitedSinceNanos);
+        execute(commands, waitedSinceNanos);
     }
 
     /// @param sinceNanos when the oldest command was queued; 0 if unknown
-    private void recordMetrics(int commands, long sinceNanos) {
-        measurements.add(Metric.SYNC_PROCESSOR_BATCH_SIZE, commands);
+    private void execute(List<Effect.StorageCommand> commands, long sinceNanos) {
+        storageWork.execute(commands);
+        measurements.add(Metric.SYNC_PROCESSOR_BATCH_SIZE, commands.size());
         if (sinceNanos != 0) {
             measurements.recordDuration(Metric.SYNC_PROCESSOR_QUEUE_AND_FLUSH_TIME_MS, System.nanoTime() - sinceNanos);
         }
@@ -125,13 +149,14 @@ public final class StorageThread {
         long began = System.nanoTime();
         Zxid durable = directory.log().flush();
         long tookNanos = System.nanoTime() - began;
+        inlineUntilNanos = tookNanos < MAX_INLINE_FLUSH_NANOS ? began + MAX_INLINE_PAUSE_NANOS : began;
         measurements.recordDuration(Metric.FSYNCTIME, tookNanos);
         measurements.txnTimes().reached(Stage.FLUSHED, durable.value());
         if (tookNanos > flushWarningNanos) {
             measurements.count(Metric.FSYNC_THRESHOLD_EXCEED_COUNT);
             LOG.warn(
                     "fsync-ing the write ahead log in {} took {}ms, which slows every write down; is the disk shared?",
-                    Thread.currentThread().getName(),
+                    thread.getName(),
                     TimeUnit.NANOSECONDS.toMillis(tookNanos));
         }
         return durable;

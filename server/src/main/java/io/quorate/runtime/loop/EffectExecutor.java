@@ -13,6 +13,7 @@ import io.quorate.runtime.peers.Peers;
 import io.quorate.transport.clients.ClientListener;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /// Executes the replica's effects in order, by passing them to the transport and to storage. Runs on the
@@ -23,6 +24,7 @@ public final class EffectExecutor {
     private final SaslExchanges sasl;
     private final @Nullable Peers peers;
     private final StorageThread storage;
+    private final Executor inlineFlushes;
     private final LiveServerStats stats;
     private final ReplicaMetrics metrics;
     private final ReplicaLogger logger;
@@ -31,12 +33,14 @@ public final class EffectExecutor {
     private final List<Effect.StorageCommand> storageCommands = new ArrayList<>();
 
     /// @param peers null for a standalone server
+    /// @param inlineFlushes runs a flush on the replica's thread, after the messages of the batch are sent
     public EffectExecutor(
             ClientListener clients,
             ClientPortBinding clientPortBinding,
             SaslExchanges sasl,
             @Nullable Peers peers,
             StorageThread storage,
+            Executor inlineFlushes,
             LiveServerStats stats,
             ReplicaMetrics metrics,
             ReplicaLogger logger) {
@@ -45,6 +49,7 @@ public final class EffectExecutor {
         this.sasl = sasl;
         this.peers = peers;
         this.storage = storage;
+        this.inlineFlushes = inlineFlushes;
         this.stats = stats;
         this.metrics = metrics;
         this.logger = logger;
@@ -55,14 +60,14 @@ public final class EffectExecutor {
         return storage.hasRoom();
     }
 
-    /// The latest time at which {@link #execute(List)} must be called again, even without new effects.
+    /// The latest time at which {@link #execute(List, boolean)} must be called again, even without new effects.
     long wakeAtNanos() {
         return clients.wakeAtNanos();
     }
 
     /// Messages to clients and peers are flushed together at the end.
     @SuppressWarnings("IfChainToSwitch") // the effects of reads and writes must not pay for the general switch
-    void execute(List<Effect> effects) {
+    void execute(List<Effect> effects, boolean mayFlushInline) {
         for (int i = 0; i < effects.size(); i++) {
             Effect effect = effects.get(i);
             if (effect instanceof Effect.SendToClient send) {
@@ -76,7 +81,11 @@ public final class EffectExecutor {
             }
         }
         metrics.endBatch();
-        storage.add(storageCommands);
+        if (mayFlushInline) {
+            storage.addOrFlushInline(storageCommands, inlineFlushes);
+        } else {
+            storage.add(storageCommands);
+        }
         storageCommands.clear();
         if (peers != null) {
             // Peers first: they work on their packets while the replies are written.

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The replica's event queue.
@@ -44,7 +45,11 @@ public final class EventInbox implements Inbox {
     private boolean wakeUpPending;
 
     /// The consumer's own thread never blocks when it posts, because it would wait for itself.
-    private @Nullable Thread consumer;
+    private final BooleanSupplier isConsumerThread;
+
+    public EventInbox(BooleanSupplier isConsumerThread) {
+        this.isConsumerThread = isConsumerThread;
+    }
 
     /// Sets the callback that wakes an idle consumer when an event arrives. It runs at once if events are
     /// already queued. It runs on the producer's thread, so it must not block.
@@ -123,7 +128,7 @@ public final class EventInbox implements Inbox {
 
     private void awaitCapacity() {
         try {
-            long left = Thread.currentThread().equals(consumer) ? 0 : MAX_BLOCK_NANOS;
+            long left = isConsumerThread.getAsBoolean() ? 0 : MAX_BLOCK_NANOS;
             while (size() >= LIMIT_EVENTS && !closed && left > 0) {
                 left = notFull.awaitNanos(left);
             }
@@ -160,13 +165,12 @@ public final class EventInbox implements Inbox {
         wakeUpIfIdle();
     }
 
-    /// Takes the next batch. Must always be called by the same thread.
+    /// Takes the next batch.
     ///
     /// @param maxClientEvents the maximum number of client events in the batch; 0 for only pings and reads
     Batch take(int maxClientEvents) {
         lock.lock();
         try {
-            consumer = Thread.currentThread();
             ArrayList<Event> taken = serverEvents;
             serverEvents = new ArrayList<>();
             taken.ensureCapacity(taken.size() + Math.min(maxClientEvents, clientEvents.size()));

@@ -47,6 +47,7 @@ public final class ReplicaLoop implements ReplicaAccess {
     private final ReplicaMetrics metrics;
     private final FatalErrorHandler fatalErrors;
     private final Effects effects = new Effects();
+    private final LoneWriter loneWriter = new LoneWriter();
 
     /// When the next scheduled wake-up is due; `Long.MAX_VALUE` if none is scheduled.
     private long wakeUpNanos = Long.MAX_VALUE;
@@ -84,7 +85,7 @@ public final class ReplicaLoop implements ReplicaAccess {
                 () -> guarded(() -> {
                     long nowNanos = System.nanoTime();
                     replica.start(new Event.Tick(nowNanos, System.currentTimeMillis()), effects);
-                    finishBatch();
+                    finishBatch(false);
                     scheduleWakeUp();
                     inbox.setWakeUp(() -> EventLoops.execute(eventLoop, this::runIteration));
                 }));
@@ -175,11 +176,11 @@ public final class ReplicaLoop implements ReplicaAccess {
             runBegan = now;
             start = end;
         }
-        finishBatch();
+        finishBatch(loneWriter.isAlone(events, began));
         metrics.recordBatch(to - from, System.nanoTime() - began);
     }
 
-    private void finishBatch() {
+    private void finishBatch(boolean mayFlushInline) {
         // Publish first: a client that gets a reply and then queries the status must not see an older state.
         Status now = replica.status();
         Tree tree = replica.tree();
@@ -187,7 +188,7 @@ public final class ReplicaLoop implements ReplicaAccess {
         stats.publish(now, tree);
         metrics.onStatus(now);
         metrics.onTree(tree);
-        executor.execute(effects.drain());
+        executor.execute(effects.drain(), mayFlushInline);
     }
 
     /// Waking too early is harmless, but costs an idle server CPU time.

@@ -70,7 +70,7 @@ final class ClientPortBindingTest {
     }
 
     private static ClientListener listener(SocketLoops loops, String name) {
-        return new ClientListener(loops, TestLimits.of(), Encryption.NONE, new EventInbox(), (_, _) -> name);
+        return new ClientListener(loops, TestLimits.of(), Encryption.NONE, new EventInbox(() -> false), (_, _) -> name);
     }
 
     private static void awaitAnswer(int port, String expected) {

@@ -40,6 +40,30 @@ final class StorageInterleavingsTest {
     }
 
     @Test
+    void aBypassKeepsTheOrder() {
+        Lincheck.runConcurrentTest(INTERLEAVINGS, () -> {
+            Mailbox<Integer> mailbox = new Mailbox<>(1, _ -> 1);
+            StorageQueue<Integer> queue = new StorageQueue<>(mailbox);
+            AtomicInteger last = new AtomicInteger();
+            Consumer<Integer> log = txn -> last.compareAndSet(txn - 1, txn);
+
+            concurrently(() -> queue.serve(1, txns -> txns.forEach(log)), () -> {
+                mailbox.add(List.of(1));
+                boolean isBypassed = queue.tryBypass(() -> log.accept(2), call -> {
+                    mailbox.add(List.of(3));
+                    call.run();
+                });
+                if (!isBypassed) {
+                    mailbox.add(List.of(2, 3));
+                }
+                mailbox.close();
+            });
+
+            assertEquals(3, last.get());
+        });
+    }
+
+    @Test
     void aWakeUpThatEndsTheThreadIsFound(@TempDir Path scratch) throws Exception {
         new Fault(StorageQueue.class, "commands.isEmpty() && mailbox.isDrained();", "commands.isEmpty();")
                 .assertFoundBy(getClass(), "allThatWasQueuedBeforeTheCloseIsDone", scratch);

@@ -21,7 +21,7 @@ final class EventInboxTest {
     private static final ConnectionId LOUD = new ConnectionId(1);
     private static final ConnectionId QUIET = new ConnectionId(2);
 
-    private final EventInbox inbox = new EventInbox();
+    private final EventInbox inbox = new EventInbox(() -> false);
     private final RequestScheduler.Sender sender =
             new RequestScheduler.Sender(new ClientAccount("a"), Integer.MAX_VALUE);
 

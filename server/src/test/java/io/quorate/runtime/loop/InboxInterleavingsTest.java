@@ -34,7 +34,7 @@ final class InboxInterleavingsTest {
     @Test
     void everyEventArrivesOnceAndInTheOrderOfItsConnection() {
         Lincheck.runConcurrentTest(INTERLEAVINGS, () -> {
-            EventInbox inbox = new EventInbox();
+            EventInbox inbox = new EventInbox(() -> false);
             List<Event> taken = new ArrayList<>();
             Loop loop = consume(inbox, () -> true, taken::add);
             Event.ClientDisconnected last = new Event.ClientDisconnected(new ConnectionId(1));
@@ -63,7 +63,7 @@ final class InboxInterleavingsTest {
     @Test
     void requestsThatWaitForTheDiskAreTakenAfterItsNextFlush() {
         Lincheck.runConcurrentTest(INTERLEAVINGS, () -> {
-            EventInbox inbox = new EventInbox();
+            EventInbox inbox = new EventInbox(() -> false);
             Mailbox<Event> storageQueue = new Mailbox<>(1, _ -> 1);
             Loop loop = consume(inbox, storageQueue::hasRoom, event -> {
                 if (event instanceof Event.ClientRequest) {

@@ -163,6 +163,42 @@ final class HangingDiskTest extends OnTestbed {
                 () -> assertThat(client.zk().getData("/value", false, null)).containsExactly(2));
     }
 
+    /// On a fast disk, these flushes begin on the event loops.
+    @Test
+    @Tag("long")
+    void aDiskThatHangsUnderALoneWriterStopsNeitherItNorNewClients() throws Exception {
+        Ensemble ensemble = testbed.ensemble(3, SETTINGS);
+        for (Member member : ensemble.members()) {
+            member.setDirectories(member.dataDirectory(), member.directory().resolve("txns"));
+            testbed.closing(new HangingDisk(member));
+        }
+        ensemble.startLedBy(3);
+        StockClient writer = testbed.connect(ensemble.member(1));
+        writer.create("/value");
+        int version = 0;
+        for (int round = 0; round < 9; round++) {
+            Member target = ensemble.member(1 + round % 3);
+            for (int i = 0; i < 1020; i++) {
+                if (i == 1000) {
+                    target.disk().hang();
+                }
+                writer.zk().setData("/value", new byte[i < 1015 ? 100 : 100_000], version++);
+            }
+            assertThat(testbed.connect(target).zk().exists("/value", false).getVersion())
+                    .isEqualTo(version);
+            target.disk().resume();
+        }
+        assertThat(writer.events().states()).doesNotContain(KeeperState.Disconnected);
+
+        ensemble.members().forEach(Member::kill);
+        ensemble.start();
+        assertThat(testbed.connect(ensemble.leader())
+                        .zk()
+                        .exists("/value", false)
+                        .getVersion())
+                .isEqualTo(version);
+    }
+
     private static void awaitReport(Member server) throws Exception {
         Eventually.holds(
                 "the log reports the disk", () -> server.logAfter(0).contains("The disk has not completed a write"));

@@ -9,6 +9,7 @@ import io.quorate.harness.ServerFiles;
 import io.quorate.harness.Srvr;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One server of an ensemble, with a directory for `zoo.cfg`, `data` and `server.log`. It can be restarted on the same
@@ -452,5 +454,20 @@ public final class Member {
     @Override
     public String toString() {
         return "server " + id() + " (" + flavor + ", " + address() + ", " + directory() + ")";
+    }
+
+    /// A file of Linux, such as `comm`, for each thread of the process.
+    public List<String> readForEachThread(String file) throws IOException {
+        List<String> contents = new ArrayList<>();
+        try (Stream<Path> tasks = Files.list(Path.of("/proc/" + process().pid() + "/task"))) {
+            for (Path task : tasks.toList()) {
+                try {
+                    contents.add(Files.readString(task.resolve(file)));
+                } catch (IOException _) {
+                    // The thread has ended.
+                }
+            }
+        }
+        return contents;
     }
 }

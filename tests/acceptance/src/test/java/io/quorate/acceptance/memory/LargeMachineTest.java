@@ -9,15 +9,11 @@ import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Worker;
 import io.quorate.acceptance.load.Writers;
 import io.quorate.harness.Eventually;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,10 +41,10 @@ final class LargeMachineTest extends OnTestbed {
         Member leader = ensemble.leader();
         for (Member member : List.of(leader, ensemble.followers().getFirst())) {
             assertPipelinesStayInOrder(member);
-            assertThat(threads(member))
+            assertThat(member.readForEachThread("comm"))
                     .filteredOn(name -> name.startsWith("replica-"))
                     .hasSize(1);
-            assertThat(threads(member))
+            assertThat(member.readForEachThread("comm"))
                     .filteredOn(name -> name.startsWith("sockets-"))
                     .hasSize(CLIENT_LOOPS);
         }
@@ -79,19 +75,5 @@ final class LargeMachineTest extends OnTestbed {
             Eventually.holds("all reads are answered", () -> seen.size() == PIPELINED);
             assertThat(seen).isEqualTo(expected);
         }
-    }
-
-    private static List<String> threads(Member member) throws IOException {
-        List<String> names = new ArrayList<>();
-        try (Stream<Path> tasks = Files.list(Path.of("/proc/" + member.process().pid() + "/task"))) {
-            for (Path task : tasks.toList()) {
-                try {
-                    names.add(Files.readString(task.resolve("comm")));
-                } catch (IOException _) {
-                    // The thread has ended.
-                }
-            }
-        }
-        return names;
     }
 }

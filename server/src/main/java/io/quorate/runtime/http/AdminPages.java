@@ -126,8 +126,7 @@ final class AdminPages implements WebHandler {
             if (tree == null) {
                 throw new CommandRejectedException(503, Commands.NOT_SERVING);
             }
-            // No cross-site check is needed: browsers send `Authorization` to another site only after a CORS preflight.
-            guard.check(request, false);
+            guard.check(request, true);
             Znode root = tree.find("/");
             List<Identity> caller = authorizer.check(request, root == null ? List.of() : root.acl());
             return switch (command) {

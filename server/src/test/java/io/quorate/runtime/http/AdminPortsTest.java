@@ -71,6 +71,8 @@ final class AdminPortsTest {
     @Test
     void aPageOfAnotherSiteChangesNothing() throws Exception {
         start("");
+        assertThat(get("/commands/snapshot", "Host: localhost\r\nSec-Fetch-Site: cross-site\r\nAuthorization: ip"))
+                .startsWith("HTTP/1.1 403");
         String setMask = "/commands/stmk?traceMask=1";
         assertThat(get(setMask, "Host: localhost\r\nSec-Fetch-Site: cross-site"))
                 .startsWith("HTTP/1.1 403");

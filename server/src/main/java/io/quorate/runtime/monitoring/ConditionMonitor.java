@@ -61,7 +61,7 @@ public final class ConditionMonitor {
                 .repeat(Duration.ofSeconds(1), new ConditionMonitor(stats, checks)::onSecond);
     }
 
-    /// A healthy server evaluates its checks only after their samples, and whenever somebody asks.
+    /// A healthy server evaluates its checks only after their samples, and on request.
     private void onSecond() {
         boolean samples = seconds++ % SAMPLE_SECONDS == 0;
         if (samples) {

@@ -5,8 +5,7 @@ import java.util.function.BooleanSupplier;
 
 /// Waits for state that other threads publish. It polls, so that publishing costs those threads nothing.
 final class Waiting {
-    /// The conditions run as interpreted code, and compete for a processor with the handover that they wait for.
-    private static final long POLL_MILLIS = 5;
+    private static final long POLL_MILLIS = 1;
 
     private Waiting() {}
 

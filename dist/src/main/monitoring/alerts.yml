@@ -25,8 +25,8 @@ groups:
         annotations:
           summary: "No server of {{ or $labels.ensemble $labels.job }} serves clients"
           description: >-
-            The servers are down, have no leader, or cannot be scraped. Start the missing servers. If the majority is
-            lost for good, run quorate recover on a survivor.
+            The servers are down, have no leader, or cannot be scraped. Start the missing servers. If they cannot
+            return, follow the runbook.
           runbook: docs/troubleshooting.md#the-majority-is-lost
 
       - alert: QuorateServerDown
@@ -291,6 +291,28 @@ groups:
 
   - name: quorate-connections
     rules:
+      - alert: QuorateClientRefused
+        expr: max by (job, ensemble) (condition_active{key="client_refused"}) == 1
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ or $labels.ensemble $labels.job }} has refused a client for an hour"
+          description: >-
+            List the rules with quorate clients. If one is no longer needed, run quorate clients undo CLIENT.
+          runbook: docs/troubleshooting.md#a-client-that-overloads-the-ensemble
+
+      - alert: QuorateClientLimited
+        expr: max by (job, ensemble) (condition_active{key="client_limited"}) == 1
+        for: 12h
+        labels:
+          severity: info
+        annotations:
+          summary: "{{ or $labels.ensemble $labels.job }} has limited a client for twelve hours"
+          description: >-
+            List the rules with quorate clients. If one is no longer needed, run quorate clients undo CLIENT.
+          runbook: docs/troubleshooting.md#a-client-that-overloads-the-ensemble
+
       - alert: QuorateCertificateExpired
         expr: condition_active{key="certificate_expired"} == 1
         labels:

@@ -64,9 +64,11 @@ export const CONDITIONS = {
   'Directory: %s.': '目录：%s。',
   'The last snapshot has failed, so the txn log grows and a restart takes longer.':
     '最近一次快照失败，事务日志会持续增长，重启也会变慢。',
-  'Check the free space and the permissions of dataDir.': '检查 dataDir 的可用空间和权限。',
+  'Check the free space and the permissions of dataDir. The condition ends with the next snapshot.':
+    '检查 dataDir 的可用空间和权限。下次快照成功后，该状况即消除。',
   'The last purge has failed, so old snapshots and logs fill the disk.': '最近一次清理失败，旧的快照和日志会占满磁盘。',
-  'Check the permissions of dataDir and dataLogDir.': '检查 dataDir 和 dataLogDir 的权限。',
+  'Check the permissions of dataDir and dataLogDir. The condition ends with the next purge.':
+    '检查 dataDir 和 dataLogDir 的权限。下次清理成功后，该状况即消除。',
   'A data file of this server is damaged, and has not been replaced yet.': '该服务器有数据文件损坏，尚未替换。',
   'Keep the other servers running, and check the disk. If this lasts, read the server\'s log.':
     '保持其他服务器运行，并检查磁盘。如果一直未恢复，请查看该服务器的日志。',
@@ -74,19 +76,25 @@ export const CONDITIONS = {
   'Check the disk, and replace it if this happens again.': '检查磁盘；如再次发生，请更换磁盘。',
   'Cause: %s.': '原因：%s。',
 
+  'An operator has limited the requests of %s. The oldest limit was set %s ago.': '运维人员已对 %s限流。最早的限流规则设置于 %s前。',
+  'An operator has refused the connections of %s. The last refusal ends in %s.': '运维人员已拒绝 %s的连接。拒绝规则将在 %s后全部到期。',
+  'List the rules with quorate clients. If one is no longer needed, run quorate clients undo CLIENT.':
+    '用 quorate clients 查看规则。不再需要的规则，请用 quorate clients undo CLIENT 撤销。',
+
   'This server serves no clients: it is still synchronizing.': '该服务器仍在同步，暂不提供服务。',
   'Wait. If it starts over again and again, read its log, and raise initLimit.':
     '请等待。如果同步反复重来，请查看其日志并调大 initLimit。',
   '%s of %s voters can be reached': '%2$s 台投票服务器中有 %1$s 台可达',
   'This server has no leader, so clients can only read: %s.': '该服务器没有 leader，客户端只能读取：%s。',
   'This server has no leader and serves no clients: %s.': '该服务器没有 leader，无法提供服务：%s。',
-  'Too many voters have lost their data: see quorate recover.': '丢失数据的投票服务器过多：请参见 quorate recover。',
+  'Too many voters have lost their data: see docs/troubleshooting.md#the-majority-is-lost.':
+    '丢失数据的投票服务器过多：请参见 docs/troubleshooting.zh-CN.md。',
   'The ensemble has another history. Start its voters, and do not recover: this server joins when they have a leader that lists it as a voter.':
     '集群使用的是另一份历史。请启动集群的投票服务器，不要执行恢复：集群选出 leader 并将该服务器列为投票服务器后，它会自动加入。',
   'Read this server\'s log: it says what the server waits for. Check that the quorum ports can be reached.':
     '查看该服务器的日志，了解它在等待什么。确认集群通信端口可达。',
-  'Start the missing servers; if they run, check the network. If the majority is lost for good, run quorate recover on a survivor.':
-    '启动缺少的服务器；如果它们在运行，请检查网络。如果多数派已永久丢失，请在幸存的服务器上运行 quorate recover。',
+  'Start the missing servers. If they run, wait a moment, and then check the network. If they cannot return, see docs/troubleshooting.md#the-majority-is-lost.':
+    '启动缺少的服务器。如果它们在运行，请稍等，再检查网络。如果它们无法恢复，请参见 docs/troubleshooting.zh-CN.md。',
   'The ensemble has no spare voter: with the voters %s, one failure can stop it.':
     '集群没有冗余：投票服务器为 %s，一台故障就可能中断服务。',
   'Run three or five voters.': '请部署三台或五台投票服务器。',
@@ -122,8 +130,8 @@ export const CONDITIONS = {
   'This server serves no clients: its heap is too small.': '该服务器已停止服务：堆内存太小。',
   'Raise ZK_SERVER_HEAP, or delete znodes. The server tries again by itself.': '调大 ZK_SERVER_HEAP，或删除 znode。服务器会自动重试。',
   'Subtrees that have grown: %s.': '增长的子树：%s。',
-  'Close the sessions that have the most watches, or raise ZK_SERVER_HEAP.':
-    '关闭 watch 最多的会话，或调大 ZK_SERVER_HEAP。',
+  'Find the client with the most watches with quorate clients, and restart it. Or raise ZK_SERVER_HEAP.':
+    '用 quorate clients 找出 watch 最多的客户端并重启它，或调大 ZK_SERVER_HEAP。',
   '%s, which is %s of the memory limit of %s': '%1$s，为内存上限（%3$s）的 %2$s',
 
   'No leader can be elected: without the voters that have lost their data (%s), there is no quorum.':

@@ -1,5 +1,7 @@
 package io.quorate.probe;
 
+import java.net.SocketException;
+
 import io.quorate.client.ServerAddress;
 import io.quorate.client.Tls;
 import java.io.BufferedInputStream;
@@ -51,8 +53,10 @@ public final class FourLetterWord {
                 InputStream in = tls == null ? awaitPlainReply(socket, timeoutMillis) : used.getInputStream();
                 return new String(in.readNBytes(MAX_REPLY_BYTES), StandardCharsets.UTF_8);
             } catch (IOException e) {
-                // "localhost" is two addresses, and a server may listen on one of them only.
-                failure = failure == null || connected ? e : failure;
+                boolean wasReset = connected && tls == null && e instanceof SocketException;
+IOException reason = wasReset ? new ClosedException(e) : e;
+// "localhost" is two addresses, and a server may listen on one of them only.
+                failure = failure == null || connected ? reason : failure;
             }
         }
         throw failure != null ? failure : new IOException("no address for " + server.host());

@@ -1,5 +1,7 @@
 package io.quorate.probe;
 
+import java.util.concurrent.TimeUnit;
+
 import io.quorate.client.ServerAddress;
 import io.quorate.client.Tls;
 import java.io.IOException;
@@ -61,6 +63,15 @@ public final class Probe {
     /// @throws RefusedException if the server runs, and TLS is the reason that there is no reply
     /// @throws IOException if no server replies in time
     public String srvr(ServerAddress server, int timeoutMillis) throws IOException {
+ try {
+  return srvrOnce(server, timeoutMillis);
+ } catch (ClosedException ignored) {
+  // A server that ends resets its connections, too.
+  return srvrOnce(server, timeoutMillis);
+ }
+}
+
+private String srvrOnce(ServerAddress server, int timeoutMillis) throws IOException {
         if (tls == null) {
             return withoutTls(server, timeoutMillis);
         }
@@ -92,26 +103,45 @@ public final class Probe {
         return reply;
     }
 
-    private String withTls(ServerAddress server, int timeoutMillis) throws IOException {
-        try {
-            String reply = FourLetterWord.ask(server, SRVR, timeoutMillis, tls);
-            if (!reply.isEmpty()) {
-                return reply;
-            }
-        } catch (IOException failure) {
-            Optional<Refusal> refusal = Refusal.of(failure);
-            if (refusal.isPresent()) {
-                throw new RefusedException(server, refusal.get());
-            }
-            if (isSilence(failure)) {
-                throw failure;
-            }
-        }
-        if (usesTls(server, timeoutMillis)) {
-            // The alert that rejects a client's certificate can be lost when the server closes the connection.
-            throw new RefusedException(server, Refusal.CLIENT_CERTIFICATE);
-        }
-        String reply = FourLetterWord.ask(server, SRVR, timeoutMillis, null);
+    /// Empty if the connection is closed without a reason.
+private String tryTls(ServerAddress server, int timeoutMillis) throws IOException {
+ try {
+  return FourLetterWord.ask(server, SRVR, timeoutMillis, tls);
+ } catch (IOException failure) {
+  Optional<Refusal> refusal = Refusal.of(failure);
+  if (refusal.isPresent()) {
+   throw new RefusedException(server, refusal.get());
+  }
+  if (isSilence(failure)) {
+   throw failure;
+  }
+  return "";
+ }
+}
+
+/// The alert that rejects a client's certificate can be lost when the server closes the connection. But a server
+/// also closes it if the handshake takes too long, as the first one of a JVM may on a busy machine.
+private String retryTls(ServerAddress server, int timeoutMillis) throws IOException {
+ long beginNanos = System.nanoTime();
+ String reply = tryTls(server, timeoutMillis);
+ if (!reply.isEmpty()) {
+  return reply;
+ }
+ if (System.nanoTime() - beginNanos >= TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
+  throw new SocketTimeoutException("TLS handshake timed out");
+ }
+ throw new RefusedException(server, Refusal.CLIENT_CERTIFICATE);
+}
+
+private String withTls(ServerAddress server, int timeoutMillis) throws IOException {
+ String secured = tryTls(server, timeoutMillis);
+ if (!secured.isEmpty()) {
+  return secured;
+ }
+ if (usesTls(server, timeoutMillis)) {
+  return retryTls(server, timeoutMillis);
+ }
+ String reply = FourLetterWord.ask(server, SRVR, timeoutMillis, null);
         if (reply.isEmpty()) {
             return reply;
         }
@@ -135,7 +165,7 @@ public final class Probe {
     /// Whether another attempt would fail in the same way, with or without TLS.
     private static boolean isSilence(IOException failure) {
         return failure instanceof ConnectException
-                || failure instanceof SocketTimeoutException
+                || failure instanceof SocketTimeoutException || failure.getCause() instanceof SocketTimeoutException
                 || failure instanceof NoRouteToHostException
                 || failure instanceof UnknownHostException;
     }

@@ -1,5 +1,7 @@
 package io.quorate.probe;
 
+import java.util.ArrayList;
+
 import io.quorate.client.ServerAddress;
 import io.quorate.model.Zxid;
 import java.io.IOException;
@@ -43,7 +45,10 @@ public record RunningServer(
 
     private static final Pattern RELEASE = Pattern.compile("\\d{1,4}\\.\\d{1,4}\\.\\d{1,4}");
 
-    public RunningServer {
+    /// No word: it marks the replies of {@link #asDedicatedLeader}.
+private static final String DEDICATED = "dedicated";
+
+public RunningServer {
         answers = Map.copyOf(answers);
     }
 
@@ -100,15 +105,24 @@ public record RunningServer(
 
     /// What to do about the servers that refuse the client: one text for each kind of refusal.
     public static List<String> refusals(List<RunningServer> servers) {
-        return servers.stream()
-                .flatMap(server -> server.refusal.stream())
+        return servers.stream().flatMap(server -> server.refusal.stream())
                 .distinct()
                 .sorted()
                 .map(kind -> kind.sentences(names(servers, server -> server.refusal.equals(Optional.of(kind)))))
                 .toList();
     }
 
-    /// The same server with one more reply, unless that says that the word is not allowed.
+    /// The {@link #refusals}, and what to do about the servers that close connections.
+public static List<String> obstacles(List<RunningServer> servers) {
+ List<String> texts = new ArrayList<>(refusals(servers));
+ String closing = names(servers, RunningServer::closesConnections);
+ if (!closing.isEmpty()) {
+  texts.add(closing + " " + ClosedException.REASON + ". " + ClosedException.REMEDY);
+ }
+ return texts;
+}
+
+/// The same server with one more reply, unless that says that the word is not allowed.
     public RunningServer with(String word, String answer) {
         Map<String, String> more = new LinkedHashMap<>(answers);
         more.put(word, answer);
@@ -117,7 +131,27 @@ public record RunningServer(
                 : new RunningServer(address, more, silence, timedOut, refusal);
     }
 
-    /// The names of the servers that meet a condition, separated by commas.
+    /// The same server, now known to be a leader with `leaderServes=no`.
+///
+/// @param replies by word; they replace the replies that it does not serve
+public RunningServer asDedicatedLeader(Map<String, String> replies) {
+ Map<String, String> more = new LinkedHashMap<>(answers);
+ more.putAll(replies);
+ more.put(DEDICATED, "");
+ return new RunningServer(address, more, silence, timedOut, refusal);
+}
+
+/// Such a leader has a mode, so it counts as serving, but it opens no session.
+public boolean isDedicatedLeader() {
+ return allows(DEDICATED);
+}
+
+/// Whether the port accepts connections, and closes them without a reply; see {@link ClosedException}.
+public boolean closesConnections() {
+ return silence.equals(ClosedException.REASON) || "".equals(answers.get("srvr"));
+}
+
+/// The names of the servers that meet a condition, separated by commas.
     public static String names(List<RunningServer> servers, Predicate<RunningServer> condition) {
         return servers.stream().filter(condition).map(RunningServer::name).collect(Collectors.joining(", "));
     }

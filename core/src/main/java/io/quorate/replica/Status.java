@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param holding whether the server does not serve, but keeps its client connections and holds their requests
 /// @param inSync the voters that keep up with the leader, including the leader, in ascending order. Empty if this
 /// server cannot know: it has no working leader, or the leader runs ZooKeeper or an earlier release
+/// @param isDedicatedLeader whether it leads an established epoch with `leaderServes=no`, so without clients
 public record Status(
         ServerState state,
         String phase,
@@ -41,7 +42,31 @@ public record Status(
         boolean holding,
         List<ServerId> inSync,
         Rejoining rejoining,
+        MemoryUse memory, boolean isDedicatedLeader) {
+
+    /// The status of any server but a dedicated leader.
+    public Status(
+        ServerState state,
+        String phase,
+        boolean serving,
+        boolean readOnly,
+        boolean standalone,
+        @Nullable ServerId leader,
+        @Nullable ServerId master,
+        long epoch,
+        Zxid zxid,
+        Counts counts,
+        Learners learners,
+        int outstandingProposals,
+        EnsembleConfig config,
+        PastDigests pastDigests,
+        boolean holding,
+        List<ServerId> inSync,
+        Rejoining rejoining,
         MemoryUse memory) {
+ this(state, phase, serving, readOnly, standalone, leader, master, epoch, zxid, counts, learners, outstandingProposals, config, pastDigests, holding, inSync, rejoining, memory, false);
+}
+
     /// A status without held clients, and without knowledge of the other voters.
     public Status(
             ServerState state,
@@ -77,6 +102,11 @@ public record Status(
                 List.of(),
                 Rejoining.NONE,
                 MemoryUse.UNKNOWN);
+    }
+
+    /// Whether the server does all that its role asks for.
+    public boolean isActive() {
+        return serving || isDedicatedLeader;
     }
 
     /// The active configuration as clients see it.

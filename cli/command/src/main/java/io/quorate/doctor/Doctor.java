@@ -1,5 +1,7 @@
 package io.quorate.doctor;
 
+import io.quorate.conditions.DedicatedLeader;
+
 import io.quorate.client.ServerAddress;
 import io.quorate.command.Sentences;
 import io.quorate.conditions.ConditionQuery;
@@ -67,7 +69,7 @@ record Doctor(Findings findings, List<String> summary) {
         }
         if (!addresses.isEmpty()) {
             List<RunningServer> servers =
-                    ApacheAdminServer.withDigests(RunningServer.ask(addresses, probe), configurations).stream()
+                    ApacheAdminServer.withDigests(DedicatedLeader.identify(RunningServer.ask(addresses, probe), probe), configurations).stream()
                             .map(server -> new ConditionQuery().ask(server, probe))
                             .toList();
             RunningEnsembleCheck.check(servers, configurations, findings);

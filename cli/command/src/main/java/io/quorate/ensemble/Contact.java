@@ -1,5 +1,17 @@
 package io.quorate.ensemble;
 
+import io.quorate.admin.conditions.ConditionKind;
+
+import io.quorate.model.ServerId;
+
+import java.util.List;
+
+import io.quorate.admin.conditions.ConditionJson;
+
+import io.quorate.probe.ClosedException;
+
+import io.quorate.conditions.ConditionQuery;
+
 import io.quorate.client.Client;
 import io.quorate.client.ConnectionState;
 import io.quorate.client.Failure;
@@ -108,11 +120,27 @@ record Contact(
         };
     }
 
-    ServerAddress address() {
+    /// A dedicated leader opens no session. It counts for a quorum if a follower has completed a `sync` through it.
+///
+/// @param leader was asked after `all`, so a former leader has a lower zxid than the followers
+static Contact ofDedicatedLeader(RunningServer leader, List<Contact> all) {
+ List<RunningServer> followers = all.stream().filter(Contact::isInSync).map(Contact::server).toList();
+ boolean flushes = !followers.isEmpty()
+   && leader.zxid().map(RunningServer.highestZxid(followers)::isAtMost).orElse(true)
+   && !ConditionQuery.reports(leader, ConditionKind.DISK_STALLED);
+ return new Contact(leader, SessionId.NONE, null, "", flushes);
+}
+
+ServerAddress address() {
         return server.address();
     }
 
-    boolean isInSync() {
+    /// A dedicated leader reports this of itself as soon as its disk falls behind.
+boolean reportsOutOfSync(ServerId voter) {
+ return ConditionJson.votersOutOfSync(server.reply(ConditionJson.WORD)).contains(voter.toString());
+}
+
+boolean isInSync() {
         return config != null;
     }
 
@@ -124,7 +152,13 @@ record Contact(
         if (isInSync()) {
             return "completes no flush within " + TIMEOUT_MILLIS / 1000 + " s";
         }
-        if (!server.answersAtAll()) {
+        if (server.isDedicatedLeader()) {
+ return ConditionQuery.reports(server, ConditionKind.DISK_STALLED) ? "completes no flush" : "leads with leaderServes=no, and none of its followers was found";
+}
+if (server.closesConnections()) {
+ return ClosedException.REASON + " (see maxClientCnxns)";
+}
+if (!server.answersAtAll()) {
             return "does not reply";
         }
         if (server.is("standalone")) {

@@ -1,5 +1,11 @@
 package io.quorate.ensemble;
 
+import io.quorate.conditions.DedicatedLeader;
+
+import io.quorate.probe.Probe;
+
+import io.quorate.probe.RunningServer;
+
 import io.quorate.client.ServerAddress;
 import io.quorate.command.Sentences;
 import io.quorate.model.ServerId;
@@ -42,8 +48,19 @@ record EnsembleSurvey(List<Contact> contacts, @Nullable EnsembleConfig config) {
             contacts.addAll(contact(LocalServers.peersOf(given), sessions));
         }
         contacts.addAll(contact(of(contacts).missingAddresses(), sessions));
-        return of(contacts);
-    }
+return of(contacts).withDedicatedLeader(sessions.probe());
+}
+
+private EnsembleSurvey withDedicatedLeader(Probe probe) {
+ List<RunningServer> servers = DedicatedLeader.identify(contacts.stream().map(Contact::server).toList(), probe, follower -> config == null ? 0 : config.voters());
+ List<Contact> completed = new ArrayList<>(contacts);
+ for (int i = 0; i < servers.size(); i++) {
+  if (servers.get(i).isDedicatedLeader()) {
+   completed.set(i, Contact.ofDedicatedLeader(servers.get(i), contacts));
+  }
+ }
+ return new EnsembleSurvey(completed, config);
+}
 
     private static List<Contact> contact(Collection<ServerAddress> addresses, ServerSessions sessions)
             throws InterruptedException {
@@ -203,7 +220,7 @@ record EnsembleSurvey(List<Contact> contacts, @Nullable EnsembleConfig config) {
         return members().stream()
                 .filter(Member::votes)
                 .map(Member::server)
-                .filter(id -> contactOf(id).filter(Contact::flushes).isPresent())
+                .filter(id -> contactOf(id).filter(contact -> contact.flushes() && !contact.reportsOutOfSync(id)).isPresent())
                 .toList();
     }
 
@@ -211,7 +228,7 @@ record EnsembleSurvey(List<Contact> contacts, @Nullable EnsembleConfig config) {
     Optional<Contact> leader() {
         return contacts.stream()
                 .filter(contact -> contact.server().is("leader"))
-                .filter(contact -> contact.isInSync() || !contact.obstacle().isEmpty())
+                .filter(contact -> contact.isInSync() || contact.flushes() || !contact.obstacle().isEmpty())
                 .findFirst();
     }
 

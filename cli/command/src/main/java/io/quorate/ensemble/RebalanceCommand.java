@@ -137,14 +137,12 @@ public final class RebalanceCommand extends Subcommand {
         Map<ServerId, Contact> members = new LinkedHashMap<>();
         for (var member : survey.members()) {
             Contact contact = survey.contactOf(member.server()).orElse(null);
-            if (contact != null && contact.flushes()) {
+            if (contact != null && contact.isInSync() && contact.flushes()) {
                 if (!contact.server().isQuorate()) {
                     throw new CommandException("No client was moved: " + contact.address() + " runs ZooKeeper.");
                 }
                 members.put(member.server(), contact);
-            } else if (contact == null
-                    || contact.isInSync()
-                    || !contact.server().is("leader")) {
+            } else if (contact == null || !contact.server().isDedicatedLeader()) {
                 // A leader with leaderServes=no opens no session, and is left out.
                 throw new CommandException(survey.obstacle()
                         .orElse("No client was moved: server " + member.server() + " "

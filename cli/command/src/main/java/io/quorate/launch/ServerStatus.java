@@ -1,5 +1,7 @@
 package io.quorate.launch;
 
+import io.quorate.probe.ClosedException;
+
 import io.quorate.model.Zxid;
 import io.quorate.probe.RunningServer;
 import java.util.Locale;
@@ -31,7 +33,7 @@ record ServerStatus(State state, OptionalLong epoch, Optional<Zxid> zxid, Option
         NOT_STARTED,
         /// Stopped by the user.
         STOPPED,
-        /// The reply is not that of a server.
+        /// The reply is not that of a server, or the connection is closed without one.
         UNKNOWN;
 
         /// Whether it serves clients, as a member of an ensemble or standalone.
@@ -61,7 +63,10 @@ record ServerStatus(State state, OptionalLong epoch, Optional<Zxid> zxid, Option
         if (server.refuses()) {
             return of(State.REFUSED, server.silence());
         }
-        if (!server.answersAtAll()) {
+        if (server.closesConnections()) {
+return of(State.UNKNOWN, ClosedException.REASON);
+}
+if (!server.answersAtAll()) {
             return of(State.DOWN, server.silence().toLowerCase(Locale.ROOT));
         }
         if (!server.allows("srvr")) {
@@ -71,8 +76,7 @@ record ServerStatus(State state, OptionalLong epoch, Optional<Zxid> zxid, Option
             return of(State.LOOKING, "");
         }
         if (!server.isServing()) {
-            String first = server.reply("srvr").lines().findFirst().orElse("");
-            return of(State.UNKNOWN, first.isEmpty() ? "closed the connection without an answer" : first);
+            return of(State.UNKNOWN, server.reply("srvr").lines().findFirst().orElse(""));
         }
         OptionalLong open = server.connections();
         return new ServerStatus(

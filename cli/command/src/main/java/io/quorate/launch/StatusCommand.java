@@ -1,5 +1,7 @@
 package io.quorate.launch;
 
+import io.quorate.conditions.DedicatedLeader;
+
 import io.quorate.admin.conditions.ConditionJson;
 import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.client.ServerAddress;
@@ -82,9 +84,9 @@ public final class StatusCommand extends Subcommand {
         }
         List<ServerAddress> addresses = servers.addresses();
         Probe probe = client.read().probe();
-        List<RunningServer> replies = RunningServer.askBriefly(addresses, probe);
+        List<RunningServer> replies = ask(addresses, probe);
         print(replies);
-        RunningServer.refusals(replies).forEach(this::warn);
+        RunningServer.obstacles(replies).forEach(this::warn);
         boolean decided = replies.stream().anyMatch(RunningServer::ordersWrites);
         if (!decided && !json) {
             printAdvice(replies, probe);
@@ -92,7 +94,11 @@ public final class StatusCommand extends Subcommand {
         return decided && (!all || areSynchronized(addresses, probe, replies)) ? 0 : 1;
     }
 
-    /// What the servers without a leader wait for.
+    private static List<RunningServer> ask(List<ServerAddress> addresses, Probe probe) throws InterruptedException {
+ return DedicatedLeader.identify(RunningServer.askBriefly(addresses, probe), probe);
+}
+
+/// What the servers without a leader wait for.
     private void printAdvice(List<RunningServer> replies, Probe probe) {
         ConditionQuery conditions = new ConditionQuery();
         replies.stream()
@@ -143,7 +149,7 @@ public final class StatusCommand extends Subcommand {
             String missing =
                     names(replies, status -> !status.state().serving() && status.state() != ServerStatus.State.REFUSED);
             String behind =
-                    names(replies, status -> wanted.isAfter(status.zxid().orElse(Zxid.ZERO)));
+                    names(replies, status -> status.zxid().filter(wanted::isAfter).isPresent());
             if (!missing.isEmpty()) {
                 warn("Not serving: " + missing);
                 return false;
@@ -165,7 +171,7 @@ public final class StatusCommand extends Subcommand {
                 return false;
             }
             TimeUnit.MILLISECONDS.sleep(ROUND_MILLIS);
-            replies = RunningServer.askBriefly(addresses, probe);
+            replies = ask(addresses, probe);
         }
     }
 

@@ -19,7 +19,7 @@ final class StatusJson {
         Fields json = new Fields()
                 .with("server", server.name())
                 .with("state", status.state().name())
-                .with("serving", status.state().serving());
+                .with("serving", status.state().serving() && !server.isDedicatedLeader());
         status.zxid().ifPresent(zxid -> json.with("zxid", zxid).with("latest", zxid.equals(highest)));
         status.connections().ifPresent(count -> json.with("connections", count));
         server.outstanding().ifPresent(count -> json.with("outstanding", count));

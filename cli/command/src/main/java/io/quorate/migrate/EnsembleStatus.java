@@ -1,5 +1,7 @@
 package io.quorate.migrate;
 
+import io.quorate.conditions.DedicatedLeader;
+
 import io.quorate.installation.ApacheAdminServer;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.migrate.MigrationPlan.Planned;
@@ -17,7 +19,7 @@ import java.util.OptionalDouble;
 record EnsembleStatus(List<Planned> planned, List<RunningServer> servers) {
     /// Blocks until all have replied or timed out.
     static EnsembleStatus ask(MigrationPlan plan, Probe probe) throws InterruptedException {
-        return new EnsembleStatus(plan.servers(), RunningServer.ask(plan.addresses(), probe));
+        return new EnsembleStatus(plan.servers(), DedicatedLeader.identify(RunningServer.ask(plan.addresses(), probe), probe));
     }
 
     RunningServer of(Planned server) {
@@ -39,13 +41,13 @@ record EnsembleStatus(List<Planned> planned, List<RunningServer> servers) {
             if (!away.equals(Optional.of(server)) && !of(server).isServing()) {
                 return Optional.of(server.name()
                         + (of(server).answersAtAll()
-                                ? " serves nobody"
+                                ? " serves no clients"
                                 : " does not answer (" + of(server).silence() + ")"));
             }
         }
         long leaders = servers.stream().filter(RunningServer::ordersWrites).count();
         if (leaders != 1) {
-            return Optional.of(leaders == 0 ? "nobody leads" : leaders + " servers say that they lead");
+            return Optional.of(leaders == 0 ? "there is no leader" : leaders + " servers say that they lead");
         }
         return leader().flatMap(leader -> laggingFollowers(leader, away));
     }
@@ -56,7 +58,7 @@ record EnsembleStatus(List<Planned> planned, List<RunningServer> servers) {
         long expected = voters - 1 - (away.isPresent() ? 1 : 0);
         if (synced.isPresent() && voters > 0 && synced.getAsDouble() < expected) {
             return Optional.of("the leader " + leader.name() + " has " + (long) synced.getAsDouble() + " of " + expected
-                    + " followers in step");
+                    + " followers in sync");
         }
         return Optional.empty();
     }
@@ -64,7 +66,7 @@ record EnsembleStatus(List<Planned> planned, List<RunningServer> servers) {
     /// Whether this server has all txns up to `zxid`.
     boolean has(Planned server, Zxid zxid) {
         // The first zxid of an epoch belongs to no txn, and only the leader reports it.
-        return zxid.isEpochStart() || of(server).zxid().map(zxid::isAtMost).orElse(false);
+        return zxid.isEpochStart() || of(server).isDedicatedLeader() || of(server).zxid().map(zxid::isAtMost).orElse(false);
     }
 
     /// The same, with the digests from the admin ports of Apache's servers.

@@ -224,7 +224,7 @@ record Migration(
         }
         say.accept("  serves after " + seconds(began) + " s as "
                 + serving.of(server).mode().orElse("nothing"));
-        Zxid end = serving.leader().flatMap(RunningServer::zxid).orElse(Zxid.ZERO);
+        Zxid end = serving.leader().flatMap(RunningServer::zxid).orElse(RunningServer.highestZxid(serving.servers()));
         await(server.name() + " does not synchronise", now -> behind(now, server, end), back);
         long well = System.nanoTime();
         while (System.nanoTime() - well < pace.settling().toNanos()) {

@@ -1,5 +1,7 @@
 package io.quorate.migrate;
 
+import io.quorate.conditions.DedicatedLeader;
+
 import io.quorate.client.ServerAddress;
 import io.quorate.command.CommandException;
 import io.quorate.migrate.MigrationPlan.Planned;
@@ -23,7 +25,7 @@ final class PlanDraft {
             throw new CommandException("Name one zoo.cfg for each of the " + addresses.size()
                     + " servers in --server, in their order, or one for all.");
         }
-        List<RunningServer> running = RunningServer.ask(addresses, probe);
+        List<RunningServer> running = DedicatedLeader.identify(RunningServer.ask(addresses, probe), probe);
         List<String> refusals = RunningServer.refusals(running);
         if (!refusals.isEmpty()) {
             // Their ids are unknown.

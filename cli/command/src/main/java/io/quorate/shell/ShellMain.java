@@ -111,7 +111,7 @@ public final class ShellMain {
     /// A session cannot tell a server that refuses its TLS settings from one that has no leader.
     private void explainRefusals() throws InterruptedException {
         if (shell.state() == ConnectionState.CONNECTING) {
-            RunningServer.refusals(RunningServer.askBriefly(
+            RunningServer.obstacles(RunningServer.askBriefly(
                             ConnectString.parse(shell.servers()).servers(), shell.probe()))
                     .forEach(shell.err()::println);
         }

@@ -46,7 +46,7 @@ record EnsembleSample(long nanos, List<RunningServer> servers) {
     private List<Cell> row(int index, Zxid highest, @Nullable EnsembleSample before) {
         RunningServer server = servers.get(index);
         if (!server.isServing()) {
-            return List.of(Cell.of(server.name()), Cell.of(server.answersAtAll() ? "serves nobody" : server.silence()));
+            return List.of(Cell.of(server.name()), Cell.of(server.answersAtAll() ? "serves no clients" : server.silence()));
         }
         Reading from = before == null ? null : new Reading(before.servers.get(index), before.nanos);
         Activity activity = new Activity(from, new Reading(server, nanos));

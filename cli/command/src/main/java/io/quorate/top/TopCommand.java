@@ -94,7 +94,7 @@ public final class TopCommand extends Subcommand {
         say(TimeText.of(LocalTime.now(ZoneId.systemDefault())));
         now.lines(before).forEach(this::say);
         now.pathLines().forEach(this::say);
-        RunningServer.refusals(now.servers()).forEach(this::say);
+        RunningServer.obstacles(now.servers()).forEach(this::say);
         SharedCondition.of(now.servers()).forEach(condition -> say(condition.line()));
         say("");
     }

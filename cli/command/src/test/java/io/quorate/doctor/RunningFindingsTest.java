@@ -95,7 +95,11 @@ final class RunningFindingsTest {
     }
 
     @Test
-    void twoLeadersAreAnError() {
+void followersShowThatASilentLeaderLeads() {
+ assertThat(found(down(1), follower(2), follower(3))).containsExactly("ERROR zk1:2181: It does not answer: refused.");
+}
+
+@Test void twoLeadersAreAnError() {
         assertThat(found(leader(), server(2, "leader", "0x100000005"), follower(3)))
                 .anySatisfy(like("ERROR zk1:2181, zk2:2181: There are 2 leaders*"));
     }
@@ -105,18 +109,17 @@ final class RunningFindingsTest {
         Map<String, String> looking = Map.of("srvr", "This ZooKeeper instance is not currently serving requests\n");
         assertThat(found(server(1, "", "", looking), server(2, "", "", looking)))
                 .contains(
-                        "ERROR zk1:2181: It runs and serves nobody: it looks for a leader or is getting in step with one.",
-                        "ERROR zk1:2181,zk2:2181: Nobody leads: nothing can be written.");
+                        "ERROR zk1:2181: It serves no clients: it looks for a leader, or synchronizes with one.",
+                        "ERROR zk1:2181,zk2:2181: No leader was found, so nothing can be written there.");
     }
 
     @Test
-    void withoutAMajorityTheAdviceIsToStartItOrToRecover() {
+    void withoutAMajorityTheAdviceIsToStartIt() {
         Map<String, String> looking = Map.of("srvr", "This ZooKeeper instance is not currently serving requests\n");
         Findings findings = new Findings();
         RunningEnsembleCheck.check(List.of(server(1, "", "", looking), down(2), down(3)), List.of(), findings);
         assertThat(findings.all().toString())
-                .contains("Only 1 of these 3 servers runs. Start the others", "quorate recover", "quorate restore")
-                .doesNotContain("election");
+                .contains("Only 1 of these 3 servers runs. Start the others", "#the-majority-is-lost").doesNotContain("election", "recover");
     }
 
     private static RunningServer reporting(RunningServer server, ConditionKind... kinds) {
@@ -133,7 +136,7 @@ final class RunningFindingsTest {
         assertThat(found(leader, follower(2))).hasSize(3);
         assertThat(found(reporting(leader), reporting(follower(2))))
                 .as("before the condition begins")
-                .containsExactly("ERROR zk1:2181: It leads 3 voters, and 1 of the 2 others are in step.");
+                .containsExactly("ERROR zk1:2181: It leads 3 voters, and 1 of the 2 others are in sync.");
 
         RunningServer later = reporting(leader, ConditionKind.NO_SPARE_VOTER, ConditionKind.VOTER_MISSING);
         assertThat(found(later, reporting(follower(2)))).isEmpty();
@@ -166,7 +169,7 @@ final class RunningFindingsTest {
     void followersThatAreNotInStepAreMissed() {
         RunningServer leader = leader().with("mntr", "zk_synced_followers\t1\n");
         assertThat(found(leader, follower(2), follower(3)))
-                .containsExactly("ERROR zk1:2181: It leads 3 voters, and 1 of the 2 others are in step.");
+                .containsExactly("ERROR zk1:2181: It leads 3 voters, and 1 of the 2 others are in sync.");
     }
 
     @Test

@@ -53,15 +53,15 @@ final class EnsembleStatusTest {
         RunningServer three = server(THREE, "follower", "0x100000005", "");
         assertThat(ensemble(leader(2), two, three).problem(Optional.empty())).isEmpty();
         assertThat(ensemble(leader(1), two, three).problem(Optional.empty()))
-                .hasValue("the leader zk1:2181 has 1 of 2 followers in step");
+                .hasValue("the leader zk1:2181 has 1 of 2 followers in sync");
         assertThat(ensemble(leader(1), two, silent(THREE)).problem(Optional.empty()))
                 .hasValue("server 3 (zk3:2181) does not answer (connection refused)");
         assertThat(ensemble(leader(1), two, silent(THREE)).problem(Optional.of(THREE)))
                 .isEmpty();
         assertThat(ensemble(leader(0), two, silent(THREE)).problem(Optional.of(THREE)))
-                .hasValue("the leader zk1:2181 has 0 of 1 followers in step");
+                .hasValue("the leader zk1:2181 has 0 of 1 followers in sync");
         assertThat(ensemble(server(ONE, "follower", "0x1", ""), two, three).problem(Optional.empty()))
-                .hasValue("nobody leads");
+                .hasValue("there is no leader");
     }
 
     @Test

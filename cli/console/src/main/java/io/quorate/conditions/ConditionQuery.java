@@ -44,7 +44,8 @@ public final class ConditionQuery {
                 && all.stream().anyMatch(other -> other.is("leader") && wereReported(other));
     }
 
-    /// Returns `server`, which has been sent `srvr`, with its conditions if it reports any.
+    /// Returns `server`, which has been sent `srvr`, with its conditions if it reports any. The reply also
+    /// identifies a dedicated leader.
     public RunningServer ask(RunningServer server, Probe probe) {
         if (!server.answersAtAll()) {
             // It may come back as another release.
@@ -59,7 +60,8 @@ public final class ConditionQuery {
         try {
             String reply = probe.ask(server.address(), ConditionJson.WORD, TIMEOUT_MILLIS);
             if (ConditionJson.parse(reply).isPresent()) {
-                return server.with(ConditionJson.WORD, reply);
+                Map<String, String> replies = ConditionJson.repliesOfDedicatedLeader(reply);
+return (replies.isEmpty() ? server : server.asDedicatedLeader(replies)).with(ConditionJson.WORD, reply);
             }
         } catch (SocketTimeoutException ignored) {
             // It is busy, and may well know the word.

@@ -355,7 +355,8 @@ public final class Replica {
                 pipeline.isHolding(),
                 role.inSync(),
                 context.standing().rejoining(role.isBroadcasting()),
-                context.memory().use(pipeline.memoryUse()));
+                context.memory().use(pipeline.memoryUse()),
+ leading != null && !context.settings().service().leaderServes() && leading.leadership().phase() instanceof Serving);
     }
 
     /// Lists all sessions and watches. This visits each of them, so it is much more expensive than {@link #status()}.

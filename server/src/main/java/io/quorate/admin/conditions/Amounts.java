@@ -46,4 +46,8 @@ final class Amounts {
     static String list(Collection<?> items) {
         return items.stream().map(Object::toString).collect(Collectors.joining(", "));
     }
+
+    static Sentence clients(int count) {
+        return count == 1 ? Sentence.of("one client") : Sentence.of("%s clients", count);
+    }
 }

@@ -17,6 +17,10 @@ public record ClientCheck(Supplier<List<ClientLoad>> clients) implements Conditi
     /// Fewer requests count if they take 2 % of a processor.
     static final int MIN_COST_MICROS = 20_000;
 
+    /// The replica's time is wall time, which a cold or throttled server inflates. So this much of the cost must come
+    /// from what is counted: about 500 writes, 50 connections or 10 MB of replies per second.
+    static final int MIN_COUNTED_MICROS = 5_000;
+
     static final int MIN_WATCHES = 10_000;
     static final int MIN_EPHEMERALS = 1_000;
 
@@ -40,7 +44,9 @@ public record ClientCheck(Supplier<List<ClientLoad>> clients) implements Conditi
         long requests = heavy.stream()
                 .mapToLong(share -> (long) share.client().requests())
                 .sum();
-        if (requests < MIN_REQUESTS_PER_SECOND && Shares.sum(heavy) < MIN_COST_MICROS) {
+        double countedMicros = heavy.stream().mapToDouble(share -> share.client().costMicros() - share.client().replicaMicros()).sum();
+boolean isExpensive = Shares.sum(heavy) >= MIN_COST_MICROS && countedMicros >= MIN_COUNTED_MICROS;
+if (requests < MIN_REQUESTS_PER_SECOND && !isExpensive) {
             return null;
         }
         return ConditionKind.CLIENT_LOAD
@@ -48,7 +54,7 @@ public record ClientCheck(Supplier<List<ClientLoad>> clients) implements Conditi
                         Sentence.of(
                                 "Of this server's load, %s come from %s, with %s requests per second.",
                                 Amounts.percent(Shares.sum(heavy), shares.total()),
-                                number(heavy),
+                                Amounts.clients(heavy.size()),
                                 Amounts.count(requests)),
                         Sentence.of(
                                 "If that is not intended, look for polling or a retry loop. quorate clients shows the busy paths, and can limit a client."))
@@ -67,7 +73,7 @@ public record ClientCheck(Supplier<List<ClientLoad>> clients) implements Conditi
                                 "Of this server's %s watches, %s belong to %s.",
                                 Amounts.count(shares.total()),
                                 Amounts.percent(Shares.sum(heavy), shares.total()),
-                                number(heavy)),
+                                Amounts.clients(heavy.size())),
                         Sentence.of(
                                 "If that is not intended, look for watches that are never removed. One recursive watch can replace many."))
                 .withDetail(names(heavy));
@@ -85,14 +91,10 @@ public record ClientCheck(Supplier<List<ClientLoad>> clients) implements Conditi
                                 "Of the %s ephemeral znodes of this server's sessions, %s belong to %s.",
                                 Amounts.count(shares.total()),
                                 Amounts.percent(Shares.sum(heavy), shares.total()),
-                                number(heavy)),
+                                Amounts.clients(heavy.size())),
                         Sentence.of(
                                 "If that is not intended, look for znodes that are never deleted. They are all deleted at once when their session ends."))
                 .withDetail(names(heavy));
-    }
-
-    private static Sentence number(List<Share<ClientLoad>> heavy) {
-        return heavy.size() == 1 ? Sentence.of("one client") : Sentence.of("%s clients", heavy.size());
     }
 
     private static Sentence names(List<Share<ClientLoad>> heavy) {

@@ -26,6 +26,10 @@ public final class ConditionJson {
     /// delay.
     public static final String OUT_OF_SYNC = "voters_out_of_sync";
 
+    /// The field of the reply in which a leader with `leaderServes=no` answers other words. To these words themselves
+    /// it replies that it does not serve, as ZooKeeper does: load balancers rely on that.
+    public static final String DEDICATED_LEADER = "dedicated_leader";
+
     /// A template of another server is formatted here, so it may contain nothing but `%s` and `%%`.
     private static final Pattern PLACEHOLDER = Pattern.compile("%[s%]");
 
@@ -90,7 +94,19 @@ public final class ConditionJson {
         }
     }
 
-    private static Condition condition(Object item) throws IOException {
+    /// The replies in {@link #DEDICATED_LEADER}, by word; empty if `reply` lacks that field.
+public static Map<String, String> repliesOfDedicatedLeader(String reply) {
+ try {
+  Map<?, ?> replies = field(JsonTree.parse(reply), DEDICATED_LEADER, Map.class);
+  Map<String, String> texts = new LinkedHashMap<>();
+  replies.forEach((word, text) -> texts.put(String.valueOf(word), String.valueOf(text)));
+  return texts;
+ } catch (IOException ignored) {
+  return Map.of();
+ }
+}
+
+private static Condition condition(Object item) throws IOException {
         Map<?, ?> templates = field(item, "templates", Map.class);
         return new Condition(
                 field(item, "kind", String.class),

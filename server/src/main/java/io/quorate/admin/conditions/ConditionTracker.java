@@ -49,14 +49,23 @@ public final class ConditionTracker {
                         ? new Cause(seen.since(wallClock.getAsLong()), now, now)
                         : new Cause(seen.since(cause.latest().sinceMillis()), cause.firstNanos(), now);
                 causes.put(kind, cause);
-            } else if (cause == null || now - cause.lastNanos() >= TimeUnit.SECONDS.toNanos(kind.endSeconds())) {
+            } else if (cause == null || now - cause.lastNanos() >= memoryNanos(kind, cause)) {
                 causes.remove(kind);
                 continue;
             }
-            if (cause.lastNanos() - cause.firstNanos() >= TimeUnit.SECONDS.toNanos(kind.beginSeconds())) {
+            if (hasBegun(kind, cause)) {
                 current.add(cause.latest());
             }
         }
         return current;
+    }
+
+    private static boolean hasBegun(ConditionKind kind, Cause cause) {
+        return cause.lastNanos() - cause.firstNanos() >= TimeUnit.SECONDS.toNanos(kind.beginSeconds());
+    }
+
+    /// How long an absent cause is remembered. Two short bursts with a long pause between them begin no condition.
+    private static long memoryNanos(ConditionKind kind, Cause cause) {
+        return TimeUnit.SECONDS.toNanos(hasBegun(kind, cause) ? kind.endSeconds() : Math.min(kind.endSeconds(), kind.beginSeconds() / 2));
     }
 }

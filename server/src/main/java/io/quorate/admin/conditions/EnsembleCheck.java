@@ -29,7 +29,7 @@ public record EnsembleCheck(
     @Override
     public List<Condition> evaluate() {
         Status status = statuses.get();
-        if (!status.serving()) {
+        if (!status.isActive()) {
             return List.of(notServing(status));
         }
         if (status.standalone()) {
@@ -90,7 +90,7 @@ public record EnsembleCheck(
             return ImpasseAdvice.of(impasse);
         }
         if (status.rejoining().lacksQuorum()) {
-            return Sentence.of("Too many voters have lost their data: see quorate recover.");
+            return Sentence.of("Too many voters have lost their data: see docs/troubleshooting.md#the-majority-is-lost.");
         }
         if (status.rejoining().reason() == Rejoin.SUPERSEDED) {
             return Sentence.of(
@@ -103,7 +103,7 @@ public record EnsembleCheck(
                 ? Sentence.of(
                         "Read this server's log: it says what the server waits for. Check that the quorum ports can be reached.")
                 : Sentence.of(
-                        "Start the missing servers; if they run, check the network. If the majority is lost for good, run quorate recover on a survivor.");
+                        "Start the missing servers. If they run, wait a moment, and then check the network. If they cannot return, see docs/troubleshooting.md#the-majority-is-lost.");
     }
 
     /// With an oracle, one of two voters can go on alone.

@@ -116,7 +116,7 @@ public final class Beans implements AutoCloseable {
         }
         String role = top + ",name1=replica." + self + ",name2=" + role(status);
         beans.put(role, status.state() == ServerState.LEADING ? this::leader : this::server);
-        if (status.serving()) {
+        if (status.isActive()) {
             beans.put(role + ",name3=InMemoryDataTree", this::tree);
         }
         if (status.serving() || status.holding()) {

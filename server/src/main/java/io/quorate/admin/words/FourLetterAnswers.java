@@ -72,7 +72,10 @@ public final class FourLetterAnswers implements FourLetterWords {
     private static final Set<String> ANSWERED_ALWAYS =
             Set.of(ConditionJson.WORD, "ruok", "envi", "gtmk", SET_TRACE_MASK, "isro", FourLetters.TELNET_CLOSE);
 
-    private volatile Set<String> allowed;
+    /// What the tools need to know of a dedicated leader; see {@link ConditionJson#DEDICATED_LEADER}.
+private static final List<String> LEADER_WORDS = List.of("srvr", "conf", "mntr", "hash");
+
+private volatile Set<String> allowed;
     private final ServerStats stats;
 
     /// @param allowed words, or `*` for all
@@ -109,8 +112,12 @@ public final class FourLetterAnswers implements FourLetterWords {
         Status status = stats.status();
         if (!status.serving() && !status.readOnly() && !ANSWERED_ALWAYS.contains(word)) {
             return NOT_SERVING;
-        }
-        return switch (word) {
+}
+return reply(word, command, status, connections);
+}
+
+private String reply(String word, String command, Status status, Connections connections) {
+return switch (word) {
             case "ruok" -> "imok";
             case "isro" -> status.readOnly() ? "ro" : status.serving() ? "rw" : "null";
             case "gtmk" -> Long.toString(stats.traceMask().get());
@@ -125,7 +132,7 @@ public final class FourLetterAnswers implements FourLetterWords {
                 version() + "Clients:\n" + lines(connections.rows(), ConnectionLine::brief) + "\n"
                         + server(connections);
             case "mntr" -> monitor(connections);
-            case ConditionJson.WORD -> conditions();
+            case ConditionJson.WORD -> conditions(status, connections);
             case "conf" -> configuration();
             case "envi" ->
                 "Environment:\n" + assignments(Environment.values(stats.version())) + "admin.url=" + stats.adminUrl()
@@ -199,19 +206,24 @@ public final class FourLetterAnswers implements FourLetterWords {
                 metric -> "zk_" + metric.getKey() + "\t" + metric.getValue());
     }
 
-    private String conditions() {
+    private String conditions(Status status, Connections connections) {
         var shown = stats.conditions().stream()
                 .map(condition -> showsDetail(condition) ? condition : condition.withoutDetail())
                 .map(ConditionJson::translatable)
                 .toList();
         Fields reply = new Fields().with(ConditionJson.LIST, shown);
-        List<ServerId> absent = EnsembleCheck.votersOutOfSync(stats.status());
+        List<ServerId> absent = EnsembleCheck.votersOutOfSync(status);
         if (!absent.isEmpty()) {
             reply.with(
                     ConditionJson.OUT_OF_SYNC,
                     absent.stream().map(ServerId::value).toList());
         }
-        return Json.of(reply) + "\n";
+        if (status.isDedicatedLeader()) {
+ Fields replies = new Fields();
+ LEADER_WORDS.stream().filter(this::allows).forEach(word -> replies.with(word, reply(word, word, status, connections)));
+ reply.with(ConditionJson.DEDICATED_LEADER, replies);
+}
+return Json.of(reply) + "\n";
     }
 
     /// Details need `cond` itself on the whitelist, or a word that shows the same sort of thing.

@@ -77,7 +77,7 @@ final class AdminPages implements WebHandler {
             case "/live" -> probeResponse(health.isAlive(), "alive");
             case "/ready" -> probeResponse(health.isReady(), "ready");
             case "/health" ->
-                WebResponse.text(health.isReady() ? 200 : 503, JSON, health.report(guard.allowsReading(request)));
+                WebResponse.text(health.isWorking() ? 200 : 503, JSON, health.report(guard.allowsReading(request)));
             case "/can-stop" -> canStop.answer(request);
             case "/metrics" -> prometheus.answer(request, guard.allowsReading(request));
             default ->

@@ -76,7 +76,7 @@ final class Commands {
     ///
     /// @param parameters the query parameters
     String answer(Command command, Map<String, String> parameters) {
-        boolean serves = stats.status().serving() || stats.status().readOnly();
+        boolean serves = stats.status().isActive() || stats.status().readOnly();
         Fields fields =
                 serves || command.isAlwaysAnswered() ? command.handler().apply(parameters) : failed(NOT_SERVING);
         return json(command.name(), fields);

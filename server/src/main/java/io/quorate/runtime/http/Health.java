@@ -32,8 +32,12 @@ final class Health {
 
     /// Whether clients can read and write here.
     boolean isReady() {
-        return stats.status().serving()
-                && !stats.isStopping()
+        return stats.status().serving() && isWorking();
+}
+
+/// Unlike {@link #isReady}, this includes a leader with `leaderServes=no`.
+boolean isWorking() {
+return stats.status().isActive() && !stats.isStopping()
                 && !stats.diskCondition().isStalled();
     }
 
@@ -47,7 +51,7 @@ final class Health {
         }
         List<String> problems = problems();
         return Json.of(new Fields()
-                .with("status", problems.isEmpty() ? "ok" : isReady() ? "impaired" : "not serving")
+                .with("status", problems.isEmpty() ? "ok" : isWorking() ? "impaired" : "not serving")
                 .with("problems", problems)
                 .with(
                         ConditionJson.LIST,
@@ -85,7 +89,7 @@ final class Health {
         } else if (status.holding()) {
             problems.add("Clients stay connected, but their requests are held: this server is in the " + status.phase()
                     + " phase.");
-        } else if (!status.serving()) {
+        } else if (!status.isActive()) {
             problems.add("No clients are served: this server is in the " + status.phase() + " phase.");
         }
         if (status.state() == ServerState.LEADING && !status.standalone()) {

@@ -1,5 +1,6 @@
 package io.quorate.runtime.loop;
 
+
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
 import io.quorate.metrics.TxnTimes.Stage;
@@ -59,10 +60,10 @@ public final class ReplicaMetrics {
     void onStatus(Status now) {
         Status before = last;
         last = now;
-        if (before == null || before.state() != now.state() || before.serving() != now.serving()) {
+        if (before == null || before.state() != now.state() || before.isActive() != now.isActive()) {
             onStateChange(before, now);
         }
-        if (before != null && before.serving() && !before.zxid().equals(now.zxid())) {
+        if (before != null && before.isActive() && !before.zxid().equals(now.zxid())) {
             committed(before.zxid(), now);
         }
     }
@@ -72,12 +73,12 @@ public final class ReplicaMetrics {
         ServerState state = now.state();
         timed = null;
         if (before != null
-                && (before.serving() || (before.state() == ServerState.LEADING && state != before.state()))) {
+                && (before.isActive() || (before.state() == ServerState.LEADING && state != before.state()))) {
             // After a handover, the next role begins without an election.
             lookingSinceNanos = nanos;
             followingSinceNanos = nanos;
         }
-        if (before != null && before.holding() && now.serving()) {
+        if (before != null && before.holding() && now.isActive()) {
             // Held writes are answered from the txns of the synchronization.
             measurements.txnTimes().reached(Stage.COMMITTED, now.zxid().value());
         }
@@ -90,7 +91,7 @@ public final class ReplicaMetrics {
                 followingSinceNanos = nanos;
             }
         }
-        if (now.serving() && !now.standalone()) {
+        if (now.isActive() && !now.standalone()) {
             measurements.recordDuration(Metric.UNAVAILABLE_TIME, nanos - lookingSinceNanos);
             switch (state) {
                 case LEADING -> measurements.recordDuration(Metric.LEADER_UNAVAILABLE_TIME, nanos - lookingSinceNanos);

@@ -106,12 +106,12 @@ public final class MemberLifecycle {
         if (!isVoter && (isOverdue || !temporaryVoters.mayStillJoin())) {
             return isOverdue || leaveAsObserver(now);
         }
-        if (!now.serving() || (isVoter && now.inSync().isEmpty())) {
+        if (!now.isActive() || (isVoter && now.inSync().isEmpty())) {
             List<ServerId> reachable = new ArrayList<>(server.connectedPeers());
             reachable.addAll(now.inSync());
             reachable.add(self);
             // An election may be running. If none can succeed, there is no quorum to keep.
-            return isOverdue || !(now.serving() || now.config().isQuorum(reachable));
+            return isOverdue || !(now.isActive() || now.config().isQuorum(reachable));
         }
         if (!isVoter) {
             // The others would count on a new voter that stops without being in the queue.

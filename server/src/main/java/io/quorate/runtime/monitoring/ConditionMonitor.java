@@ -1,5 +1,9 @@
 package io.quorate.runtime.monitoring;
 
+import io.quorate.replica.fairness.ClientRule;
+
+import io.quorate.admin.conditions.RuleCheck;
+
 import io.quorate.admin.conditions.BackupCheck;
 import io.quorate.admin.conditions.CertificateCheck;
 import io.quorate.admin.conditions.ClientCheck;
@@ -72,7 +76,7 @@ public final class ConditionMonitor {
         }
         Status status = stats.status();
         if (samples
-                || !status.serving()
+                || !status.isActive()
                 || !status.inSync().equals(inSync)
                 || stats.diskCondition().isStalled()
                 || !logged.isEmpty()
@@ -106,6 +110,7 @@ public final class ConditionMonitor {
                         stats::backupAgeSeconds,
                         () -> stats.config().monitoring().warnings().backup()),
                 new ClientCheck(stats::clientLoads),
+new RuleCheck(() -> ClientRule.in(stats.appliedTree()), InstantSource.system()),
                 new FlushCheck(stats.measurements(), System.nanoTime()),
                 new DigestMismatchCheck(stats.measurements()));
     }

@@ -1,5 +1,8 @@
 package io.quorate.runtime.monitoring;
 
+
+
+
 import io.quorate.admin.AdminOperations;
 import io.quorate.admin.RecentEvents;
 import io.quorate.admin.Secrets;
@@ -217,7 +220,7 @@ public final class LiveServerStats implements ServerStats {
     }
 
     private static boolean isLeader(Status status) {
-        return status.state() == ServerState.LEADING && status.serving();
+        return status.state() == ServerState.LEADING && status.isActive();
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.quorate.transport.quorum;
 
+import java.io.IOException;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -190,7 +192,12 @@ final class Link extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        close(cause.toString());
+        // A peer that closes a link with unread packets resets it, as in any handover. The replica logs the loss.
+if (cause instanceof IOException && String.valueOf(cause.getMessage()).contains("Connection reset")) {
+close();
+} else {
+close(cause.toString());
+}
     }
 
     // ---- receiving

@@ -1,5 +1,9 @@
 package io.quorate.doctor.checks;
 
+import io.quorate.conditions.DedicatedLeader;
+
+import io.quorate.probe.ClosedException;
+
 import static io.quorate.conditions.ConditionQuery.reports;
 
 import io.quorate.admin.conditions.ConditionKind;
@@ -69,47 +73,45 @@ public record RunningEnsembleCheck(List<RunningServer> servers, List<RunningServ
                         server.name(),
                         "It runs, but cannot be checked: " + server.silence() + ".",
                         server.refusal().orElseThrow().remedy());
-            } else if (!server.answersAtAll()) {
-                findings.error(
-                        server.name(),
-                        "It does not answer: " + server.silence() + ".",
-                        "Does it run? Is the port right, and is there a firewall between?");
-            } else if (!server.isServing() && !reports(server, ConditionKind.NOT_SERVING)) {
-                String answer = server.reply("srvr").strip();
-                boolean looking = server.isLooking();
-                findings.error(
-                        server.name(),
-                        looking
-                                ? "It runs and serves nobody: it looks for a leader or is getting in step with one."
-                                : answer.isEmpty()
-                                        ? "It closes the connection without an answer: it has too many connections, or this is no server."
-                                        : "It answers '"
-                                                + answer.lines().findFirst().orElse("") + "'.",
-                        looking ? adviceForLooking() : "");
-            }
-        }
-    }
+            } else if (server.closesConnections()) {
+ findings.error(server.name(), "It " + ClosedException.REASON + ".", ClosedException.REMEDY);
+} else if (!server.answersAtAll()) {
+ findings.error(server.name(), "It does not answer: " + server.silence() + ".", "Start it. If it runs, check the port and the firewalls.");
+} else if (server.isLooking() && !reports(server, ConditionKind.NOT_SERVING)) {
+ findings.error(server.name(), "It serves no clients: it looks for a leader, or synchronizes with one.", adviceForLooking(server));
+} else if (!server.isServing() && !server.isLooking()) {
+ findings.error(server.name(), "It answers '" + server.reply("srvr").strip().lines().findFirst().orElse("") + "'.", "Check that this is the client port of a server.");
+}
+}
+}
 
-    /// Without a leader, the advice comes once, with the finding about the whole ensemble.
-    private String adviceForLooking() {
-        return serving.stream().anyMatch(server -> !server.is("read-only"))
-                ? "If this lasts: can it reach the election and quorum ports of the others? Its log says what it waits for."
-                : "";
-    }
+private boolean seesFollowers() {
+ return serving.stream().anyMatch(server -> server.is("follower") || server.is("observer"));
+}
 
-    private String adviceWithoutLeader() {
-        if (servers.stream().anyMatch(server -> reports(server, ConditionKind.REJOINING_WITHOUT_QUORUM))) {
-            return "";
-        }
-        long running = servers.stream().filter(RunningServer::isRunning).count();
-        String cause = 2 * running <= servers.size()
-                ? "Only " + running + " of these " + servers.size() + " servers " + (running == 1 ? "runs" : "run")
-                        + ". Start the others with their data: then nothing is lost."
-                : "More than half of the voters must run, have their data, and reach each other's election and quorum"
-                        + " ports; their logs say which is missing.";
-        return cause + " If the majority or its data is lost for good, stop one survivor and run"
-                + " 'quorate recover ZOO_CFG' there. Without a survivor, restore a backup with 'quorate restore'.";
-    }
+/// Without a leader, the advice comes once, with the finding about all servers.
+private String adviceForLooking(RunningServer server) {
+ boolean seesLeader = serving.stream().anyMatch(RunningServer::ordersWrites);
+ if (!seesLeader && !seesFollowers()) {
+  return "";
+ }
+ return "If this lasts, read its log, and check that it reaches the election and quorum ports of the others."
+   + (seesLeader || ConditionQuery.wereReported(server) ? "" : " A ZooKeeper leader with leaderServes=no replies the same: to tell, name all servers, and allow conf.");
+}
+
+/// Only the operator knows whether the missing servers can return, so this names no step that loses data.
+private String adviceWithoutLeader() {
+ if (servers.stream().anyMatch(server -> reports(server, ConditionKind.REJOINING_WITHOUT_QUORUM))) {
+  return "";
+ }
+ long running = servers.stream().filter(RunningServer::isRunning).count();
+ return 2 * running <= servers.size()
+   ? "Only " + running + " of these " + servers.size() + " servers " + (running == 1 ? "runs" : "run")
+     + ". Start the others with their data: then nothing is lost. If they cannot return, see"
+     + " docs/troubleshooting.md#the-majority-is-lost."
+   : "Name all servers in --server. More than half of the voters must run, and reach each other's election"
+     + " and quorum ports. Their logs say what they wait for.";
+}
 
     private void words() {
         String silent = RunningServer.names(
@@ -117,9 +119,8 @@ public record RunningEnsembleCheck(List<RunningServer> servers, List<RunningServ
         if (!silent.isEmpty()) {
             findings.note(
                     silent,
-                    "mntr or conf is not allowed there, so some things cannot be seen from outside: who is in step,"
-                            + " whether configurations agree.",
-                    "Set 4lw.commands.whitelist=srvr,mntr,conf,envi,hash,ruok,isro.");
+                    "mntr or conf is not allowed there, so the doctor cannot compare the configurations, or check the load and the heap.",
+                    "Add mntr,conf,envi,hash to 4lw.commands.whitelist, and reload or restart the server.");
         }
     }
 
@@ -137,7 +138,7 @@ public record RunningEnsembleCheck(List<RunningServer> servers, List<RunningServ
                     names("standalone"),
                     "It decides alone, beside " + (servers.size() - 1)
                             + " others: what is written there, the others never see.",
-                    "Its configuration lacks the list of servers.");
+                    "Its configuration lacks the list of servers. Before you add it, export the znodes that only this server has.");
         } else if (leaders == 0
                 && alone == 0
                 && servers.stream().anyMatch(RunningServer::answersAtAll)
@@ -145,12 +146,9 @@ public record RunningEnsembleCheck(List<RunningServer> servers, List<RunningServ
             boolean askedAll = servers.stream()
                     .anyMatch(server ->
                             !server.members().isEmpty() && server.members().size() <= servers.size());
-            boolean followed = serving.stream().anyMatch(server -> server.is("follower") || server.is("observer"));
-            if (!followed || askedAll) {
-                findings.error(all(), "Nobody leads: nothing can be written.", adviceWithoutLeader());
-            } else {
-                findings.note(
-                        all(), "The leader is not among the servers that were asked.", "Name all servers in --server.");
+            if (!seesFollowers() || (askedAll && serving.equals(servers))) {
+                findings.error(all(), "No leader was found, so nothing can be written there.", adviceWithoutLeader());
+            } else if (!askedAll) { findings.note( all(), "The leader is not among the servers that were asked.", "Name all servers in --server.");
             }
         }
         if (serving.stream()
@@ -176,11 +174,11 @@ public record RunningEnsembleCheck(List<RunningServer> servers, List<RunningServ
                 findings.error(
                         server.name(),
                         "It leads " + voters + " voters, and " + (long) synced.getAsDouble() + " of the " + (voters - 1)
-                                + " others are in step.",
+                                + " others are in sync.",
                         "Look at the servers that are missing: one more failure may stop everything.");
             }
             long pending = (long) server.metric("pending_syncs").orElse(0);
-            if (pending > 0) {
+            if (pending > ServerHealthCheck.MANY_WAITING) {
                 findings.note(server.name(), pending + " syncs of clients wait for an answer.", "");
             }
         }
@@ -194,13 +192,12 @@ public record RunningEnsembleCheck(List<RunningServer> servers, List<RunningServ
                 findings.warning(
                         server.name(),
                         "It is at " + zxid + ", " + behind + " txns behind " + highest + ".",
-                        "Is its disk or its network slower than those of the others?");
+                        "Check its disk and its network.");
             }
         }
     }
 
-    private void versions() {
-        Map<String, String> versions = namesBy(RunningServer::version);
+    private void versions() { Map<String, String> versions = namesBy(server -> server.version().filter(version -> !version.equals(DedicatedLeader.UNKNOWN_VERSION)));
         if (versions.size() > 1) {
             findings.warning(
                     all(),
@@ -266,7 +263,7 @@ public record RunningEnsembleCheck(List<RunningServer> servers, List<RunningServ
                             configured.name(),
                             "Its list of servers is not the one of the running ensemble, which is "
                                     + lists.keySet().iterator().next() + ".",
-                            "A server that starts with it would count other voters than the rest.");
+                            "Correct the server.N lines in the file before a server starts with it.");
                 }
             }
         }
@@ -287,9 +284,9 @@ public record RunningEnsembleCheck(List<RunningServer> servers, List<RunningServ
                             server.name(),
                             "After the txn " + zxid + " its tree was not that of "
                                     + other.getKey().name() + ": their digests differ.",
-                            "Find out which one is right by what they show. Then stop the other, move its "
+                            "Compare their znodes to find the wrong server, and stop it. Move "
                                     + DataDirectory.VERSION_DIRECTORY
-                                    + " aside and start it: it gets the tree from the leader.");
+                                    + " aside in its dataDir and dataLogDir. Then see docs/troubleshooting.md#a-disk-is-lost.");
                 }
             });
         }

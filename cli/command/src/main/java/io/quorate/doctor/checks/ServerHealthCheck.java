@@ -10,7 +10,11 @@ import java.util.Optional;
 record ServerHealthCheck(RunningServer server, Findings.Place findings) {
     private static final double SLOW_MEAN_MILLIS = 100;
     private static final double SLOW_MAX_MILLIS = 10_000;
-    private static final long MANY_WAITING = 500;
+    
+/// The first requests of a server run code that is not compiled yet.
+private static final long FIRST_REQUESTS = 1_000;
+
+static final long MANY_WAITING = 500;
     private static final double MAX_DESCRIPTORS = 0.85;
     private static final String SEE_LOG = "Its log says which and when.";
 
@@ -24,10 +28,11 @@ record ServerHealthCheck(RunningServer server, Findings.Place findings) {
     private void load() {
         List<Double> latencies = server.latencies();
         if (latencies.size() == 3) {
-            if (latencies.get(1) > SLOW_MEAN_MILLIS) {
+            boolean isWarm = server.metric("packets_received", "Received: ").orElse(FIRST_REQUESTS) >= FIRST_REQUESTS;
+if (isWarm && latencies.get(1) > SLOW_MEAN_MILLIS) {
                 findings.warning(
                         "Requests take " + latencies.get(1).longValue() + " ms on average.",
-                        "Look at the disk under the txn log first, then at pauses of the JVM.");
+                        "Look at the disk under the txn log first, then at pauses of the JVM. The word srst resets the average.");
             } else if (latencies.get(2) > SLOW_MAX_MILLIS) {
                 findings.note(
                         "One request took " + latencies.get(2).longValue() + " ms.",

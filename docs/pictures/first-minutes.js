@@ -91,14 +91,16 @@ async function firstMinutes() {
   const page = await browse(await see(up, /Console: (http\S+)/, BUILD));
   try {
     await create(page, '/greeting', 'hello');
-    await type(shell, await see(up, /^ +(\S+ shell --server \S+)/m));
+    const kill = await see(up, /Type '(kill \d)' and Enter/);
+    // A client of a follower keeps its connection when the leader dies.
+    const servers = (await see(up, /^ +\S+ shell --server (\S+)/m)).split(',');
+    await type(shell, `./quorate shell --server ${servers[Number(kill.at(-1)) % servers.length]}`);
     await see(shell, /\/> *$/m);
     await type(shell, 'get -w /greeting');
     await see(shell, /^hello$/m);
     await write(page, 'good morning');
     await see(shell, /the data of \/greeting changed/);
 
-    const kill = await see(up, /Type '(kill \d)' and Enter/);
     await type(up, kill);
     const start = await see(up, /Type '(start \d)' and Enter/);
     await see(up, new RegExp(`${kill.replace('kill', 'server')}: killing[^]*(=> Server \\d leads now)`));
@@ -108,10 +110,7 @@ async function firstMinutes() {
     await see(up, /Type '(kill \d)' and Enter/);
 
     await exportZnode(page, '/greeting');
-    await type(shell, 'quit');
-    await pause(1000);
-    tmux('send-keys', '-t', `:.${up}`, 'C-c');
-    await see(up, /All servers have ended/);
+    assert.doesNotMatch(read(shell), /Connection lost/);
   } finally {
     await page.context().browser().close();
   }

@@ -42,7 +42,7 @@ def record(size, seconds, command):
                 break
             if any(re.fullmatch(r"\[(server )?exited\]\s*", line) for line in lines):
                 continue  # a nested tmux has exited, and its screen is gone
-            if not frames or frames[-1][1] != lines:
+            if "".join(lines).strip() and (not frames or frames[-1][1] != lines):
                 frames.append((now, lines))
             time.sleep(0.1)
     finally:
@@ -115,7 +115,9 @@ def draw(size, frames):
                 if end < total - 1e-9:
                     steps.append(f"{100 * end / total:.2f}%{{visibility:hidden}}")
             styles.append(f"@keyframes {names[key]}{{{''.join(steps)}}}.{names[key]}{{animation-name:{names[key]}}}")
-        drawn.append(f'<g class="{names[key]}">{draw_line(line, row)}</g>')
+        # Viewers without animation show the first frame.
+        still = "" if periods[0][0] == 0 else ' visibility="hidden"'
+        drawn.append(f'<g class="{names[key]}"{still}>{draw_line(line, row)}</g>')
     return f"""<svg xmlns="http://www.w3.org/2000/svg" width="{width:.0f}" height="{height:.0f}" viewBox="0 0 {width:.0f} {height:.0f}">
 <style>g{{animation-duration:{total:.1f}s;animation-timing-function:step-end;animation-iteration-count:infinite}}
 @media (prefers-reduced-motion){{g{{animation-play-state:paused}}}}

@@ -126,7 +126,7 @@ public final class ThreeServers implements AutoCloseable {
                 launch(id);
             }
         }
-        await(() -> running.values().stream().allMatch(server -> server.status().serving()));
+        await(() -> running.values().stream().allMatch(server -> server.status().isActive()));
         return this;
     }
 
@@ -141,7 +141,7 @@ public final class ThreeServers implements AutoCloseable {
                     running.values().stream().map(Server::status).toList();
             long epoch = statuses.getFirst().epoch();
             return statuses.stream()
-                    .allMatch(status -> status.serving()
+                    .allMatch(status -> status.isActive()
                             && status.epoch() == epoch
                             && status.inSync().equals(ids));
         });

@@ -1,5 +1,7 @@
 package io.quorate.doctor;
 
+import io.quorate.launch.StatusCommand;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.command.CommandRun;
@@ -42,6 +44,22 @@ final class LiveConditionsTest {
             awaitOutput(
                     "not_serving: " + sentence,
                     () -> CommandRun.of(new DoctorCommand(), servers.config(1), "--server", address));
+        }
+    }
+
+    @Test
+    void aDedicatedLeaderIsHealthyAndCountsForTheQuorum() throws Exception {
+        try (ThreeServers servers = new ThreeServers(directory, "leaderServes=no").withDefaultAccess().start().awaitInSync()) {
+            String all = "--server=" + servers.connectString();
+            int follower = servers.leader() % 3 + 1;
+            int other = follower % 3 + 1;
+
+            assertThat(CommandRun.of(new DoctorCommand(), all).out()).contains(servers.address() + ": leader").doesNotContain("ERROR");
+            assertThat(CommandRun.of(new StatusCommand(), all, "--all").succeeded()).contains("LEADING");
+            assertThat(CommandRun.of(new StatusCommand(), all, "--can-stop", follower).succeeded()).startsWith("Yes");
+
+            servers.stop(other);
+            assertThat(CommandRun.of(new StatusCommand(), all, "--can-stop", follower).exitCode()).isEqualTo(1);
         }
     }
 }

@@ -199,9 +199,7 @@ private String adviceWithoutLeader() {
 
     private void versions() { Map<String, String> versions = namesBy(server -> server.version().filter(version -> !version.equals(DedicatedLeader.UNKNOWN_VERSION)));
         if (versions.size() > 1) {
-            findings.warning(
-                    all(),
-                    "They are of different versions: " + withNames(versions) + ".",
+            findings.note(all(), "They are of different versions: " + withNames(versions) + ".",
                     "Use different versions only during an upgrade or migration: complete it.");
         }
     }

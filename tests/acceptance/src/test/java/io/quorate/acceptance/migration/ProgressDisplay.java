@@ -52,7 +52,7 @@ final class ProgressDisplay {
         if (!IS_SHOWN) {
             return;
         }
-        var lines = new ArrayList<>(List.of(BOLD + "Three servers change hands while their clients work" + PLAIN, ""));
+        var lines = new ArrayList<>(List.of(BOLD + "Three servers are replaced while their clients work" + PLAIN, ""));
         ensemble.members().forEach(member -> lines.add(line(member)));
         lines.addAll(List.of("", now, ""));
         rows.forEach((title, cells) -> lines.add("  %-24s%s".formatted(title, cells)));
@@ -67,7 +67,7 @@ final class ProgressDisplay {
         Flavor flavor = flavors.getOrDefault(member.id(), member.flavor());
         String name = (flavor == Flavor.QUORATE ? GREEN : "") + "%-16s".formatted(flavor.title()) + PLAIN;
         Optional<Mode> mode = member.mode();
-        String state = mode.map(is -> is.name().toLowerCase(Locale.ROOT)).orElse(YELLOW + "is away" + PLAIN);
+        String state = mode.map(is -> is.name().toLowerCase(Locale.ROOT)).orElse(YELLOW + "not serving" + PLAIN);
         return "  server %d   %s%s".formatted(member.id(), name, state);
     }
 }

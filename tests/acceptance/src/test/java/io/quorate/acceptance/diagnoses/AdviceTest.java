@@ -1,0 +1,206 @@
+package io.quorate.acceptance.diagnoses;
+
+import org.junit.jupiter.api.condition.OS;
+
+import java.io.IOException;
+
+import io.quorate.acceptance.harness.HangingDisk;
+
+import io.quorate.acceptance.secure.TlsFiles;
+
+import org.junit.jupiter.api.Test;
+
+import io.quorate.acceptance.harness.Flood;
+
+import java.nio.file.Files;
+
+import org.junit.jupiter.api.condition.EnabledOnOs;
+
+import java.nio.charset.StandardCharsets;
+
+import java.util.Optional;
+
+import io.quorate.harness.TcpProxy;
+
+import io.quorate.admin.conditions.ConditionKind;
+
+import io.quorate.acceptance.harness.StockClient;
+
+import java.nio.file.Path;
+
+import java.util.Map;
+
+import java.util.List;
+
+import io.quorate.harness.Ports;
+
+import org.junit.jupiter.api.Tag;
+
+import io.quorate.harness.Eventually;
+
+import io.quorate.acceptance.harness.OnTestbed;
+
+import java.util.concurrent.CompletableFuture;
+
+import io.quorate.admin.conditions.ConditionJson;
+
+import io.quorate.acceptance.harness.Flavor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.Volume;
+import io.quorate.harness.Command;
+import io.quorate.admin.conditions.Condition;
+
+/// Causes conditions, does what they advise, and sees them end. The conditions for heap, certificates, counters and
+/// lost data are covered by the tests of their runbooks.
+@Tag("long")
+@EnabledOnOs(OS.LINUX)
+final class AdviceTest extends OnTestbed {
+    private static final Map<String, String> HTTP = Map.of("admin.enableServer", "true");
+
+    private static Optional<Condition> find(Member member, ConditionKind kind) throws IOException {
+        return ConditionJson.parse(member.ask("cond")).orElseThrow().stream().filter(condition -> condition.is(kind)).findFirst();
+    }
+
+    private static String advice(Member member, ConditionKind kind) {
+        return Eventually.yields(member + " reports " + kind, () -> find(member, kind)).advice().toString();
+    }
+
+    private static void awaitEnd(Member member, ConditionKind... kinds) {
+        for (ConditionKind kind : kinds) {
+            Eventually.holds(kind + " ends", () -> find(member, kind).isEmpty());
+        }
+    }
+
+    private String clients(Member member, Object... arguments) {
+        return testbed.quorate("clients", List.of(arguments), "--config", member.config()).succeeded();
+    }
+
+    @Test
+    void missingServersAreStarted() {
+        Ensemble ensemble = testbed.ensemble(Flavor.QUORATE).start();
+        Member first = ensemble.member(1);
+        ensemble.allExcept(first).forEach(Member::stop);
+
+        Eventually.passes("the others are missed", () -> assertThat(advice(first, ConditionKind.NOT_SERVING)).startsWith("Start the missing servers."));
+        assertThat(new Diagnoses(testbed, ensemble).run("doctor").out()).contains("Start the others").doesNotContain("recover");
+        ensemble.member(2).start();
+        awaitEnd(first, ConditionKind.NOT_SERVING);
+
+        assertThat(advice(first, ConditionKind.VOTER_MISSING)).startsWith("Start what is down");
+        assertThat(advice(first, ConditionKind.NO_SPARE_VOTER)).startsWith("Bring the other voters back");
+        ensemble.member(3).start();
+        awaitEnd(first, ConditionKind.VOTER_MISSING, ConditionKind.NO_SPARE_VOTER);
+    }
+
+    @Test
+    void aServerThatDoesNotReachTheServingMajorityAdvisesNoRecovery() throws Exception {
+        Ensemble ensemble = testbed.proxiedEnsemble(3, Map.of()).startLedBy(3);
+        Member late = ensemble.member(1);
+        late.stop();
+        ensemble.proxies().partition(List.of(late), ensemble.allExcept(late));
+        late.start();
+
+        assertThat(advice(late, ConditionKind.NOT_SERVING)).contains("check the network");
+        for (String servers : List.of(late.address(), ensemble.connectString())) {
+            assertThat(testbed.quorate("doctor", "--server", servers).out()).contains("not_serving").doesNotContain("recover");
+        }
+        ensemble.proxies().heal();
+        awaitEnd(late, ConditionKind.NOT_SERVING);
+    }
+
+    @Test
+    void aHangingDiskIsRepaired() throws Exception {
+        Ensemble ensemble = testbed.ensemble(Flavor.QUORATE);
+        var disk = testbed.closing(new HangingDisk(ensemble.member(1)));
+        Member leader = ensemble.startLedBy(3).leader();
+        disk.hang();
+        StockClient.createThrough(leader, "/waiting");
+
+        assertThat(advice(ensemble.member(1), ConditionKind.DISK_STALLED)).contains("continues when the disk does");
+        assertThat(advice(leader, ConditionKind.SERVER_LAGGING)).startsWith("Check the disk");
+        disk.resume();
+        awaitEnd(ensemble.member(1), ConditionKind.DISK_STALLED, ConditionKind.NOT_SERVING);
+        awaitEnd(leader, ConditionKind.SERVER_LAGGING, ConditionKind.NO_SPARE_VOTER);
+    }
+
+    @Test
+    void spaceIsFreed() throws Exception {
+        Member server = testbed.ensemble(1, Flavor.QUORATE, Map.of("snapCount", "20")).member(1);
+        Volume volume = testbed.volume(server, 64 * 1024);
+        server.setDirectories(server.dataDirectory(), server.directory().resolve("log"));
+        server.start();
+        server.awaitServing();
+        StockClient client = testbed.connect(server);
+        volume.fill();
+        Flood.create(client.zk(), "/before", 100);
+
+        assertThat(advice(server, ConditionKind.DISK_LOW)).startsWith("Free space");
+        assertThat(advice(server, ConditionKind.SNAPSHOT_FAILED)).contains("free space", "the next snapshot");
+        volume.makeRoom();
+        Flood.create(client.zk(), "/after", 100);
+        awaitEnd(server, ConditionKind.DISK_LOW, ConditionKind.SNAPSHOT_FAILED);
+    }
+
+    @Test
+    void aBusyClientIsFoundAndLimitedAndTheRulesAreUndone() throws Exception {
+        Member server = testbed.standalone(Flavor.QUORATE, HTTP);
+        StockClient client = testbed.connect(server);
+        client.zk().addAuthInfo("digest", "app:secret".getBytes(StandardCharsets.UTF_8));
+        Eventually.holds("the client is named", () -> {
+            for (int i = 0; i < 10_000; i++) {
+                client.zk().exists("/missing-" + i, true, (_, _, _, _) -> {}, null);
+            }
+            return client.zk().exists("/", false) != null && find(server, ConditionKind.CLIENT_LOAD).isPresent();
+        });
+
+        assertThat(advice(server, ConditionKind.CLIENT_LOAD)).contains("quorate clients", "limit");
+        assertThat(advice(server, ConditionKind.CLIENT_WATCHES)).contains("never removed");
+        assertThat(clients(server)).contains("digest:app");
+        String _ = clients(server, "limit", "digest:app", 10);
+        String _ = clients(server, "refuse", "digest:app", "--for", "1d", "--yes");
+
+        assertThat(advice(server, ConditionKind.CLIENT_LIMITED)).contains("quorate clients undo CLIENT");
+        assertThat(advice(server, ConditionKind.CLIENT_REFUSED)).contains("quorate clients undo CLIENT");
+        assertThat(server.page("/metrics")).containsPattern("condition_active\\{key=\"client_limited\",?} 1");
+        assertThat(testbed.quorate("doctor", "--server", server.address()).out()).contains("client_limited", "client_refused");
+        client.close();
+        String _ = clients(server, "undo", "digest:app");
+        awaitEnd(server, ConditionKind.CLIENT_LIMITED, ConditionKind.CLIENT_REFUSED, ConditionKind.CLIENT_LOAD, ConditionKind.CLIENT_WATCHES);
+    }
+
+    @Test
+    void theLimitOfConnectionsIsRaised() throws Exception {
+        Member server = testbed.standalone(Flavor.QUORATE, Map.of("maxClientCnxns", "1"));
+        StockClient _ = testbed.connect(server);
+
+        Command.Outcome status = testbed.quorate("status", "--server", server.address());
+        assertThat(status.out()).contains("UNKNOWN").doesNotContain("DOWN");
+        assertThat(status.err()).contains("maxClientCnxns", "quorate reload");
+        assertThat(testbed.quorate("doctor", "--server", server.address()).out()).contains("maxClientCnxns");
+        assertThat(testbed.quorate("top", "--count", 1, "--server", server.address()).out()).contains("maxClientCnxns");
+
+        server.configure("maxClientCnxns=10");
+        String _ = testbed.quorate("reload", "--config", server.config()).succeeded();
+        assertThat(testbed.quorate("status", "--server", server.address()).succeeded()).contains("STANDALONE");
+    }
+
+    @Test
+    void aHandshakeThatIsCutShortNeedsNoOtherCertificate() throws Exception {
+        int port = Ports.reserve();
+        TlsFiles files = TlsFiles.in(testbed.directory());
+        Member _ = testbed.standalone(Flavor.QUORATE, files.settings(Map.of("secureClientPort", Integer.toString(port), "secureClientPortAddress", "127.0.0.1", "ssl.clientAuth", "none")));
+        Path client = Files.writeString(testbed.directory().resolve("client.properties"), "zookeeper.client.secure=true\nzookeeper.ssl.trustStore.location=" + files.trustStore());
+        TcpProxy proxy = testbed.closing(TcpProxy.to(port));
+        proxy.stall();
+        var status = CompletableFuture.supplyAsync(() -> testbed.quorate("status", "--server", proxy.address(), "--client-configuration", client));
+
+        Eventually.holds("the handshake has begun", () -> proxy.acceptedCount() > 0);
+        proxy.disconnect();
+        proxy.heal();
+
+        assertThat(status.get().succeeded()).contains("STANDALONE");
+    }
+}

@@ -165,7 +165,7 @@ final class Recovery<T extends SnapshotSource> {
             throw StorageFailure.unusable(
                     "there is no snapshot in " + snapshotDirectory + " although " + logs.getFirst()
                             + " exists; if the data is from ZooKeeper before 3.5.3, start once with"
-                            + " zookeeper.snapshot.trust.empty=true");
+                            + " zookeeper.snapshot.trust.empty=true; otherwise check dataDir, and that its disk is mounted");
         }
         T state = loader.empty();
         RecoveredState<T> loaded = replay(state, Zxid.ZERO, logs, List.of());

@@ -5,8 +5,9 @@ import { get, snapshot } from './api.js';
 import { explain } from './failures.js';
 import { clock, duration, number, size } from './format.js';
 import { refreshAll, source } from './live.js';
+import { ensemble } from './status.js';
 import { table } from './table.js';
-import { t } from './words.js';
+import { t, tell } from './words.js';
 
 const files = source(() => get('backups'), { files: [], directories: [] });
 
@@ -76,7 +77,24 @@ const columns = () => [
   { title: t('size'), type: 'number', cell: (file) => size(file.bytes) },
 ];
 
+function lastBackup({ last_backup: taken, time }) {
+  const { conditions = [], servers, self } = ensemble();
+  if (!taken) {
+    return html`<p>${servers.some((server) => server.id === self && !server.votes)
+      ? t('An observer does not know the time of the last backup. Use the console of a voting server.')
+      : t('No backup is known. Only quorate backup and downloaded snapshots count.')}</p>`;
+  }
+  const overdue = conditions.find((one) => one.kind === 'backup_old');
+  return html`
+    <p class=${overdue ? 'slow' : ''}><b>${t('{time}, {age} ago', { time: clock(taken), age: duration(Math.max(0, time - taken)) })}</b>
+      ${overdue ? html`<span class="line">${tell(overdue.templates.advice)}</span>` : ''}</p>`;
+}
+
 const view = (draw) => html`
+  <section aria-labelledby="last">
+    <h2 id="last">${t('Last backup')}</h2>
+    ${files.value.time ? lastBackup(files.value) : ''}
+  </section>
   <section aria-labelledby="full">
     <h2 id="full">${t('Full copy')}</h2>
     ${taking(draw)}

@@ -123,6 +123,7 @@ async function visitBackups(page, picture) {
   await page.getByRole('link', { name: 'Backups' }).click();
   await page.getByText('snapshot.0', { exact: true }).waitFor();
   await page.getByText('bin/quorate backup DIR --config').waitFor();
+  await page.getByText('No backup is known.').waitFor();
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name: 'Download a snapshot' }).press('Enter'),
@@ -130,6 +131,7 @@ async function visitBackups(page, picture) {
   assert.match(download.suggestedFilename(), /^snapshot\.[0-9a-f]+$/);
   assert.equal((await fs.readFile(await download.path())).subarray(0, 4).toString(), 'ZKSN');
   await page.getByText('Downloaded:').waitFor();
+  await page.getByRole('region', { name: 'Last backup' }).getByText(/ ago$/).waitFor();
   await picture('backups');
   await page.getByRole('button', { name: 'Download a snapshot' }).click();
   await page.getByText('admin.rateLimiterIntervalInMS').waitFor();

@@ -234,6 +234,12 @@ export const CHINESE = {
   'watch a znode': '设置 watch',
 
   // Backups.
+  'Last backup': '上次备份',
+  '{time}, {age} ago': '{time}（{age}前）',
+  'No backup is known. Only quorate backup and downloaded snapshots count.':
+    '没有备份记录。只有 quorate backup 和下载快照会被记录。',
+  'An observer does not know the time of the last backup. Use the console of a voting server.':
+    'observer 不记录上次备份的时间。请使用投票服务器的控制台。',
   'Full copy': '完整副本',
   'Download a snapshot': '下载快照',
   'One file with all committed data. Any server can restore it.': '一个文件，包含所有已提交的数据，任何服务器都可以用它恢复。',

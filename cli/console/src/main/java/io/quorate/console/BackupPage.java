@@ -17,8 +17,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The snapshots and log files of a server, and the command for a backup.
-record BackupPage(ServerConfig config) {
+/// The snapshots and log files of a server, the time of the last backup, and the command for the next.
+///
+/// @param lastBackupMillis in Unix time; 0 if no backup is known
+record BackupPage(ServerConfig config, long lastBackupMillis) {
     private static final int MAX_FILES = 100;
 
     Fields fields() throws IOException {
@@ -29,6 +31,8 @@ record BackupPage(ServerConfig config) {
                 .with("count", files.size())
                 .with("bytes", files.stream().mapToLong(Held::sizeBytes).sum())
                 .with("files", files.stream().limit(MAX_FILES).map(Held::fields).toList())
+                .with("time", System.currentTimeMillis())
+                .with("last_backup", lastBackupMillis == 0 ? null : lastBackupMillis)
                 .with("may_take", config.admin().snapshots().mayTake())
                 // A standalone server has no quorum port for a backup.
                 .with(

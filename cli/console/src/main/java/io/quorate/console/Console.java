@@ -15,7 +15,6 @@ import io.quorate.transport.web.WebRequest;
 import io.quorate.transport.web.WebResponse;
 import java.io.IOException;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Serves the console: its files, and below `api/` the data that they request.
@@ -32,10 +31,10 @@ final class Console implements ConsolePages {
     private final ClientsPage clients;
     private final PasswordCheck signIn;
     private final LeaderChange leader;
-    private final Supplier<ServerConfig> inEffect;
+    private final LiveServerStats stats;
 
     Console(LiveServerStats stats, RuleStore rules) {
-        this.inEffect = stats::config;
+        this.stats = stats;
         ServerConfig config = stats.config();
         this.events = stats.recentEvents();
         this.ensemble = new EnsemblePage(stats, config);
@@ -102,7 +101,7 @@ final class Console implements ConsolePages {
     }
 
     private void check(String route, WebRequest request) throws HttpErrorException {
-        ServerConfig config = inEffect.get();
+        ServerConfig config = stats.config();
         String asked = request.header("host");
         if (asked == null || !HostHeader.isOwn(asked, config.admin().host())) {
             throw new HttpErrorException(421, "This server answers by its address, and not to the name " + asked + ".");
@@ -133,7 +132,7 @@ final class Console implements ConsolePages {
             case "sessions" -> sessions.answer(request);
             case "clients" -> clients.answer(request);
             case "visitor" -> signIn.check(request);
-            case "backups" -> new BackupPage(inEffect.get()).fields();
+            case "backups" -> new BackupPage(stats.config(), stats.lastBackupMillis()).fields();
             default -> znodes.answer(name, request);
         };
     }

@@ -255,13 +255,15 @@ public final class LiveServerStats implements ServerStats {
         post(new Event.BackupTaken());
     }
 
-    /// Observers are not told of each backup.
+    /// In Unix time; 0 if no backup is known. Observers are not told of each backup.
+    public long lastBackupMillis() {
+        return status.observes(config.membership().self()) ? 0 : lastBackupMillis;
+    }
+
     @Override
     public long backupAgeSeconds() {
-        long taken = lastBackupMillis;
-        return taken == 0 || status.observes(config.membership().self())
-                ? -1
-                : TimeUnit.MILLISECONDS.toSeconds(Math.max(0, System.currentTimeMillis() - taken));
+        long taken = lastBackupMillis();
+        return taken == 0 ? -1 : TimeUnit.MILLISECONDS.toSeconds(Math.max(0, System.currentTimeMillis() - taken));
     }
 
     @Override

@@ -6,7 +6,7 @@ import { toField } from './escapes.js';
 import { t } from './words.js';
 import * as acl from './znodes/acl.js';
 import * as actions from './znodes/actions.js';
-import { branches, list, poll } from './znodes/branches.js';
+import { branches, isBelowEphemeral, list, poll } from './znodes/branches.js';
 import { dialog } from './znodes/dialog.js';
 import * as editor from './znodes/editor.js';
 import { explain, tell } from './znodes/failures.js';
@@ -81,16 +81,20 @@ const heading = (path) => html`
   <h2 class="path"><a href=${address('/')}>/</a>${path === '/' ? '' : steps(path).map((step, i) => html`${i ? '/' : ''}${
     step.path === path ? html`<b>${step.name}</b>` : html`<a href=${address(step.path)}>${step.name}</a>`}`)}</h2>`;
 
+const isEphemeral = (stat) => Boolean(stat) && stat.ephemeral_owner !== '0x0';
+
+// An ephemeral znode cannot have children, and is neither copied, moved nor exported.
 const tools = (znode) => html`
   <p class="tools">
-    ${znode.changes ? html`
+    ${znode.changes && !isEphemeral(znode.stat) ? html`
       <button type="button" @click=${() => actions.create(znode)}>${t('New child')}</button>
       ${znode.path === '/' || !znode.readable ? '' : html`
         <button type="button" @click=${() => actions.copy(znode)}>${t('Copy …')}</button>
         <button type="button" @click=${() => actions.move(znode)}>${t('Move …')}</button>`}
       <label class="button">${t('Import …')}<input type="file" accept=".json,.yaml,.yml" class="hidden"
         @change=${(event) => actions.importFile(event, znode)}></label>` : ''}
-    ${znode.readable ? html`<button type="button" @click=${() => actions.exportAll(znode)}>${t('Export')}</button>` : ''}
+    ${isEphemeral(znode.stat) ? html`<span class="hint">${t('An ephemeral znode cannot have children.')}</span>` : ''}
+    ${znode.readable && !isEphemeral(znode.stat) ? html`<button type="button" @click=${() => actions.exportAll(znode)}>${t('Export')}</button>` : ''}
     ${znode.changes && znode.path !== '/' ? html`
       <button type="button" class="danger" @click=${() => actions.remove(znode)}>${t('Delete …')}</button>` : ''}
   </p>`;
@@ -101,7 +105,7 @@ const details = ({ stat, quota, used, enforces_quotas }) => html`
     <dt>${t('changed')}</dt><dd>${history.when(stat.mtime)} <code>${stat.mzxid}</code></dd>
     <dt>${t('version')}</dt><dd>${stat.version}</dd>
     <dt>${t('children')}</dt><dd>${stat.children.toLocaleString()}</dd>
-    ${stat.ephemeral_owner !== '0x0' ? html`<dt>${t('owner')}</dt><dd>${history.session(stat.ephemeral_owner)} (${t('ephemeral')})</dd>` : ''}
+    ${isEphemeral(stat) ? html`<dt>${t('owner')}</dt><dd>${history.session(stat.ephemeral_owner)} (${t('ephemeral')})</dd>` : ''}
     ${quota ? html`<dt>${t('quota')}</dt><dd>${quota} (${t('used')}: ${used})${enforces_quotas ? '' : html` <span class="hint">${t('Not enforced without enforceQuota=true.')}</span>`}</dd>` : ''}
   </dl>`;
 
@@ -131,7 +135,8 @@ const missing = () => {
     <p class="denied" role="alert">${tell(last ? '{path} was deleted by somebody else.' : '{path} does not exist.', { path })}</p>
     ${drafts.has(path) ? html`
       <p>${t('Your text is not saved:')}</p><textarea readonly rows="8" aria-label=${t('data')} .value=${toField(drafts.get(path).text)}></textarea>` : ''}
-    ${settings?.changes ? html`<p class="tools">
+    ${isBelowEphemeral(path) ? html`<p class="hint">${t('An ephemeral znode cannot have children.')}</p>` : ''}
+    ${settings?.changes && !isBelowEphemeral(path) ? html`<p class="tools">
       <button type="button" @click=${() => actions.create({ path: parent(path), ...settings }, path)}>${t('Create it …')}</button></p>` : ''}
     ${section('Recent changes', () => history.view(settings?.changes))}`;
 };

@@ -80,6 +80,13 @@ async function visitZnodes(page, url, picture) {
   await see('/app/typo does not exist.');
   assert.equal(await button('Delete …').count(), 0);
 
+  // Nothing that fails on an ephemeral znode is offered.
+  for (const path of ['/app/here', '/app/here/a/b']) {
+    await open(path);
+    await see('An ephemeral znode cannot have children.');
+    assert.doesNotMatch(await page.locator('article').innerText(), /New child|Import|Export|Copy|Move|Create it/);
+  }
+
   // Create a znode with its parents, move it, and confirm a recursive delete.
   await open('/app');
   await button('New child').click();

@@ -1,7 +1,7 @@
 // The lists of children in the tree, and how they follow the ensemble.
 
 import { get, request } from '../api.js';
-import { child, draw, open, parent, update } from './state.js';
+import { child, draw, nameOf, open, parent, update } from './state.js';
 
 const ROWS = 200;
 const MOST_ROWS = 1000;
@@ -30,6 +30,11 @@ export function fold(path) {
     }
   }
 }
+
+const isEphemeral = (path) => branches.get(parent(path))?.children.some((one) => one.ephemeral && one.name === nameOf(path));
+
+/// Whether the tree shows that `path` cannot be created.
+export const isBelowEphemeral = (path) => path !== '/' && (isEphemeral(parent(path)) || isBelowEphemeral(parent(path)));
 
 /// The next names. The first ones go when there are too many for a page.
 export function showMore(path) {

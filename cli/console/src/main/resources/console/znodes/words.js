@@ -147,6 +147,7 @@ export const CHINESE = {
   'Not done: somebody else has changed {path} meanwhile.': '未执行：{path} 已被他人修改。',
   '{path} exists already. Choose another name.': '{path} 已存在。请换一个名称。',
   '{path} has children now. Delete it again to see how many.': '{path} 现在有子节点。请再次删除以查看数量。',
+  'An ephemeral znode cannot have children.': '临时节点不能有子节点。',
   'The parent of {path} is ephemeral and cannot have children.': '{path} 的父节点是临时节点，不能有子节点。',
   'The server rejects this ACL. Each entry needs a scheme that the server knows and a valid id.':
     '服务器拒绝此 ACL。每一项都需要服务器支持的方案和有效的标识。',

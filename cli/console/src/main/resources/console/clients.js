@@ -4,7 +4,7 @@ import { html } from './lib/lit-html.js';
 import { get, request } from './api.js';
 import { clock, number, size } from './format.js';
 import { source, refreshAll } from './live.js';
-import { link } from './sessions.js';
+import { link } from './names.js';
 import { ensemble } from './status.js';
 import { table } from './table.js';
 import { sentences, t } from './words.js';

@@ -4,7 +4,7 @@ import { html, svg } from './lib/lit-html.js';
 import { command, metrics } from './api.js';
 import { latency, number } from './format.js';
 import { refreshAll, source } from './live.js';
-import { link } from './sessions.js';
+import { link } from './names.js';
 import { table } from './table.js';
 import { t } from './words.js';
 

@@ -4,6 +4,7 @@ import { html } from './lib/lit-html.js';
 import { get, request } from './api.js';
 import { clock, duration, number } from './format.js';
 import { source, refreshAll } from './live.js';
+import { link } from './names.js';
 import { ensemble } from './status.js';
 import { table } from './table.js';
 import { t } from './words.js';
@@ -13,8 +14,6 @@ const ORDERS = ['session', 'client', 'requests', 'ephemerals', 'watches'];
 const wanted = { search: '', sort: 'session' };
 const list = source(() => get('sessions', wanted), { sessions: [], total: 0, connected: 0, found: 0 });
 let closed = '';
-
-export const link = (path) => html`<a href="#/Znodes?${new URLSearchParams({ path })}"><code>${path}</code></a>`;
 
 const paths = (some, count) => (count ? html`
   <details>

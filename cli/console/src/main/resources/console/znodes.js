@@ -3,6 +3,7 @@
 import { html } from './lib/lit-html.js';
 import { visitor } from './api.js';
 import { toField } from './escapes.js';
+import { hasEncodedName, shownName } from './names.js';
 import { t } from './words.js';
 import * as acl from './znodes/acl.js';
 import * as actions from './znodes/actions.js';
@@ -79,7 +80,8 @@ const steps = (path) => path.split('/').slice(1).map((name, i, all) => ({ name, 
 
 const heading = (path) => html`
   <h2 class="path"><a href=${address('/')}>/</a>${path === '/' ? '' : steps(path).map((step, i) => html`${i ? '/' : ''}${
-    step.path === path ? html`<b>${step.name}</b>` : html`<a href=${address(step.path)}>${step.name}</a>`}`)}</h2>`;
+    step.path === path ? html`<b>${shownName(step.name)}</b>` : html`<a href=${address(step.path)}>${shownName(step.name)}</a>`}`)}</h2>
+  ${hasEncodedName(path) ? html`<p class="stored hint">${t('Stored as')} <code>${path}</code></p>` : ''}`;
 
 const isEphemeral = (stat) => Boolean(stat) && stat.ephemeral_owner !== '0x0';
 

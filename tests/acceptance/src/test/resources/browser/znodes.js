@@ -161,6 +161,26 @@ async function visitZnodes(page, url, picture) {
   assert.deepEqual([saved.text, saved.acl], ['c\u202ed <U+202E>!', [acl[0], `${acl[1]}w`]]);
   await somebodyElse('DELETE', odd);
 
+  // Percent-encoded names are shown and found decoded, and changed by their stored names.
+  const provider = 'dubbo://10.0.0.7:20880/Greeter?side=provider';
+  const stored = `/providers/${encodeURIComponent(provider)}`;
+  for (const path of ['/providers', stored, '/providers/100%', '/providers/%FF', '/providers/%3Cb%3E%00%09%0A%E2%80%AE']) {
+    await somebodyElse('POST', path, '');
+  }
+  await page.goto(`${url}/console/#/Znodes?${new URLSearchParams({ path: stored })}`);
+  for (const name of [provider, '100%', '%FF', '<b><U+0000><U+0009><U+000A><U+202E>']) {
+    await item(name).getByText(name, { exact: true }).waitFor();
+  }
+  await page.locator('.stored').getByText(stored).waitFor();
+  await picture('znodes-decoded');
+  await page.getByRole('searchbox').fill('7:20880/greeter');
+  await item('100%').waitFor({ state: 'detached' });
+  await item(provider).waitFor();
+  await data.fill('10.0.0.7');
+  await button('Save').click();
+  await see('Saved.');
+  assert.equal((await send('GET', 'znode', { path: stored })).text, '10.0.0.7');
+
   // Another visitor deletes the open znode.
   await open('/app/imported/a b/"c"');
   await shows('<b>text</b>');

@@ -2,6 +2,7 @@
 
 import { html } from '../lib/lit-html.js';
 import { repeat } from '../lib/directives/repeat.js';
+import { decoded, shownName } from '../names.js';
 import { t } from '../words.js';
 import { branches, fold, list, reveal, showMore, wanted } from './branches.js';
 import { act, tell } from './failures.js';
@@ -101,7 +102,7 @@ function find(letter, at, all) {
   typed = { text: now - typed.time < 700 ? typed.text + letter : letter, time: now };
   const from = typed.text.length > 1 ? at : at + 1;
   return [...all.slice(from), ...all.slice(0, from)]
-    .find((item) => nameOf(item.dataset.path).toLowerCase().startsWith(typed.text.toLowerCase()));
+    .find((item) => decoded(nameOf(item.dataset.path)).toLowerCase().startsWith(typed.text.toLowerCase()));
 }
 
 function press(event) {
@@ -132,14 +133,14 @@ function press(event) {
 }
 
 const leaf = (path, { name, children, ephemeral }, level) => html`
-  <li role="treeitem" data-key=${path} data-path=${path} aria-label=${name} aria-level=${level}
+  <li role="treeitem" data-key=${path} data-path=${path} aria-label=${decoded(name)} aria-level=${level}
       aria-expanded=${children ? String(branches.has(path)) : null}
       aria-selected=${String(marks.paths ? marks.paths.has(path) : open.path === path)}
       tabindex=${cursor === path ? 0 : -1}>
     <div class="row ${open.path === path ? 'open' : ''}">
       <span class="fold">${children ? (branches.has(path) ? '▾' : '▸') : ''}</span>
       ${marks.paths ? html`<span class="mark">${marks.paths.has(path) ? '☑' : '☐'}</span>` : ''}
-      <a tabindex="-1" class="name ${ephemeral ? 'ephemeral' : ''} ${name === name.trim() ? '' : 'blanks'}" href=${address(path)}>${name}</a>
+      <a tabindex="-1" class="name ${ephemeral ? 'ephemeral' : ''} ${name === name.trim() ? '' : 'blanks'}" href=${address(path)}>${shownName(name)}</a>
       ${children ? html`<small>${children.toLocaleString()}</small>` : ''}
       ${drafts.has(path) || aclDrafts.has(path) ? html`<span class="unsaved" title=${t('unsaved')}>●</span>` : ''}
     </div>

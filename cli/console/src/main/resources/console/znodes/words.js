@@ -135,6 +135,7 @@ export const CHINESE = {
   'import them to': '导入到',
   'overwrite znodes that exist': '覆盖已有的 znode',
   Import: '导入',
+  'Stored as': '原始路径',
   'Znodes imported: {count}.': '已导入 {count} 个 znode。',
 
   // errors

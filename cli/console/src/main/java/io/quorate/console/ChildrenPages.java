@@ -38,8 +38,12 @@ record ChildrenPages(Client client) {
                     parameters.getOrDefault("filter", ""));
         }
 
-        /// Compares from left to right, so a filter with many `*` takes no longer than others.
         private boolean includes(String name) {
+            return matches(name) || (name.contains("%") && matches(PercentEncoding.decode(name)));
+        }
+
+        /// Compares from left to right, so a filter with many `*` takes no longer than others.
+        private boolean matches(String name) {
             String lower = name.toLowerCase(Locale.ROOT);
             int from = 0;
             for (String part : filter.toLowerCase(Locale.ROOT).split("\\*", -1)) {

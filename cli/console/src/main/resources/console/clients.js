@@ -11,8 +11,8 @@ import { sentences, t } from './words.js';
 
 const OTHERS = 'others';
 const ACTIONS = {
-  dry_run: { name: 'Dry run of a limit', counted: 'requests beyond the rate: {count}', hasRate: true },
-  limit: { name: 'Limit', counted: 'requests beyond the rate: {count}', hasRate: true },
+  dry_run: { name: 'Dry run of a limit', mark: 'dry run of {rate}/s', counted: 'requests beyond the rate: {count}', hasRate: true },
+  limit: { name: 'Limit', mark: 'limited to {rate}/s', counted: 'requests beyond the rate: {count}', hasRate: true },
   close: {
     name: 'Close sessions',
     counted: 'sessions closed: {count}',
@@ -20,6 +20,7 @@ const ACTIONS = {
   },
   refuse: {
     name: 'Refuse',
+    mark: 'refused',
     counted: 'connections refused: {count}',
     question: 'Refuse {client}? Its sessions expire unless the rule ends within their timeout.',
   },
@@ -57,11 +58,18 @@ function choose(client, draw) {
   document.querySelector('.rule select').focus();
 }
 
+const marks = (client) => load.value.rules.filter((rule) => rule.client === client && ACTIONS[rule.action].mark).map((rule) => html`
+  <span class="ruled ${rule.action}">${t(ACTIONS[rule.action].mark, { rate: number(rule.rate) })}</span>`);
+
+const ruleButton = (client, draw) => (ensemble().changes && client !== OTHERS ? html`
+  <button class="lead" aria-label=${t('New rule for {client}', { client })} @click=${() => choose(client, draw)}>${t('New rule')}</button>` : '');
+
 const clientColumns = (draw) => [
   {
     title: t('client'),
-    cell: ({ client, servers }) => html`${client === OTHERS ? t('all others') : html`<code>${client}</code>`}
-      ${ensemble().standalone ? '' : html`<small class="line">${t('server')} ${servers.join(t(', '))}</small>`}`,
+    cell: ({ client, servers }) => html`${client === OTHERS ? t('all others') : html`<code>${client}</code>`} ${marks(client)}
+      <span class="line">${ensemble().standalone ? '' : html`<small>${t('server')} ${servers.join(t(', '))}</small>`}
+        ${ruleButton(client, draw)}</span>`,
   },
   { title: 'CPU', type: 'number', cell: (one) => `${rate(one.cost_micros / 10_000)} %` },
   { title: t('requests'), type: 'number', cell: (one) => rate(one.requests) },
@@ -73,13 +81,9 @@ const clientColumns = (draw) => [
   { title: t('ephemerals'), type: 'number', cell: (one) => number(one.ephemerals) },
   {
     title: t('busiest subtrees'),
-    cell: (one) => one.subtrees.map((tree) => html`<span class="line">${link(tree.path)} <small>${rate(tree.per_second)}</small></span>`),
+    type: 'subtrees',
+    cell: (one) => one.subtrees.map((tree) => html`<span class="subtree">${link(tree.path)} <small>${rate(tree.per_second)}</small></span>`),
   },
-  ...(ensemble().changes ? [{
-    title: '',
-    cell: ({ client }) => (client === OTHERS ? '' : html`
-      <button class="lead" aria-label=${t('New rule for {client}', { client })} @click=${() => choose(client, draw)}>${t('New rule')}</button>`),
-  }] : []),
 ];
 
 const ruleColumns = (draw) => [

@@ -97,6 +97,8 @@ async function visitClients(page, picture) {
   await page.getByRole('button', { name: 'New rule for ip:127.0.0.1' }).click();
   await page.getByRole('button', { name: 'Apply' }).click();
   await page.getByRole('cell', { name: 'Dry run of a limit 100/s' }).waitFor();
+  await page.locator('.load tr', { hasText: 'ip:127.0.0.1' }).getByText('dry run of 100/s').waitFor();
+  assert.ok((await page.locator('.load td.subtrees').first().boundingBox()).width >= 300);
 
   await page.getByPlaceholder('Client or IP address').fill('127.0.0.9');
   await page.getByRole('combobox').selectOption('refuse');

@@ -152,6 +152,9 @@ export const CHINESE = {
   'All servers together; rates are per second. CPU is an estimate, in percent of one core.':
     '所有服务器合计，速率按每秒计。CPU 为估算值，以单核的百分比表示。',
   'all others': '其余客户端',
+  'dry run of {rate}/s': '试运行 {rate}/秒',
+  'limited to {rate}/s': '已限流 {rate}/秒',
+  refused: '已拒绝',
   connects: '新建连接',
   'in / out': '流入 / 流出',
   sessions: '会话',

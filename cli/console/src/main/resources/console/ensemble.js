@@ -5,7 +5,7 @@ import { request } from './api.js';
 import { events } from './elections.js';
 import { duration, number } from './format.js';
 import { refreshAll } from './live.js';
-import { ensemble as state, isSilent, refresh as refreshState } from './status.js';
+import { ensemble as state, isSilent, isSlow, refresh as refreshState } from './status.js';
 import { table } from './table.js';
 import { t } from './words.js';
 
@@ -39,7 +39,8 @@ function circle(all) {
 }
 
 function role(server) {
-  const told = server.role ? t(server.role) : html`<span title=${server.refusal ?? t('Its line in the configuration names no client port.')}>${t('unknown')}</span>`;
+  const reason = server.refusal ?? (server.silent_millis === undefined ? t('Its line in the configuration names no client port.') : '');
+  const told = server.role ? t(server.role) : html`<span title=${reason}>${t('unknown')}</span>`;
   return html`${isSilent(server) ? html`<s>${told}</s>` : told}${server.id === state().self ? html` <small>(${t('this server')})</small>` : ''}`;
 }
 
@@ -78,6 +79,9 @@ function health(server) {
   if (isSilent(server)) {
     return html`<b class="wrong">${t('no reply for {time}', { time: duration(server.silent_millis) })}</b>`;
   }
+  if (isSlow(server)) {
+    return html`<span class="slow">${t('reply awaited for {time}', { time: duration(server.awaited_millis) })}</span>`;
+  }
   if (server.refusal) {
     return html`<span class="slow" title=${server.refusal}>${t('runs, but TLS with the stores of this server fails')}</span>`;
   }
@@ -92,6 +96,10 @@ function health(server) {
   }
   if (!server.serving) {
     return html`<span class="slow">${server.read_only ? t('serves reads only') : t('serves no clients')}</span>`;
+  }
+  // An earlier reply has an earlier zxid, which says nothing about a lag.
+  if (server.awaited_millis || !server.zxid) {
+    return html`<span class="good">${state().in_sync.includes(server.id) ? t('up to date') : t('running')}</span>`;
   }
   const last = BigInt(server.zxid);
   const best = newest(state().servers);

@@ -36,8 +36,11 @@ export const silentMillis = () =>
 
 export const isServing = () => Boolean(state.serving);
 
-/// Whether another server has not replied to the last question.
+/// Whether another server is down or frozen.
 export const isSilent = (server) => server.silent_millis > 0;
+
+/// Whether the reply of another server is overdue, although it is not known to be down.
+export const isSlow = (server) => server.awaited_millis > PATIENCE;
 
 const names = (servers) => servers.map((server) => server.id).join(t(', '));
 

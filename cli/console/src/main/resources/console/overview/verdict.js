@@ -1,7 +1,7 @@
 // The answer to "is it well?", and the facts behind it.
 
 import { html, svg } from '../lib/lit-html.js';
-import { isSilent, serversNamed, silentMillis, withoutLeader } from '../status.js';
+import { isSilent, isSlow, serversNamed, silentMillis, withoutLeader } from '../status.js';
 import { sentences, t } from '../words.js';
 
 const SIGNS = {
@@ -47,6 +47,7 @@ const about = (servers, sentence) => (servers.length ? [sentence({ servers: serv
 /// What this server sees of the others. It shows before their conditions do, and for servers that report none.
 const observations = (state) => [
   ...about(others(state).filter(isSilent), (values) => t('No reply from {servers}.', values)),
+  ...about(others(state).filter(isSlow), (values) => t('Slow to reply: {servers}.', values)),
   ...about(others(state).filter(servesNobody), (values) => t('Not serving: {servers}.', values)),
   ...about(others(state).filter((server) => server.differs_at), (values) => t('The data differ on {servers}.', values)),
 ];

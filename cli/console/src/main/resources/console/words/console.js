@@ -82,6 +82,8 @@ export const CHINESE = {
   'this server runs for {time}': '本服务器已运行 {time}',
   'no reply for {time}': '已有 {time} 没有响应',
   'runs, but TLS with the stores of this server fails': '正在运行，但无法用本服务器的证书建立 TLS 连接',
+  'reply awaited for {time}': '已等待响应 {time}',
+  running: '运行中',
   'serves no clients': '不为客户端服务',
   'holds its clients': '保持连接，请求等待中',
   'serves reads only': '只提供读取',

@@ -16,6 +16,7 @@ export const OVERVIEW = {
   '{working} of {all} voting servers are in sync, so {spare} may fail.': '{all} 台投票服务器中有 {working} 台已同步，可容忍 {spare} 台故障。',
   '{working} of {all} voting servers are in sync, and none of them may fail.': '{all} 台投票服务器中有 {working} 台已同步，无法再容忍故障。',
   'No reply from {servers}.': '{servers} 没有响应。',
+  'Slow to reply: {servers}.': '{servers} 响应缓慢。',
   'Not serving: {servers}.': '{servers} 未提供服务。',
   'The data differ on {servers}.': '{servers} 的数据不一致。',
   'The conditions of {servers} cannot be read from here.': '无法从这里获取{servers} 的状况。',

@@ -107,14 +107,18 @@ final class EnsemblePage {
         if (reply == null) {
             return fields.with("role", roleOfUnasked(peer, status));
         }
-        fields.with("silent_millis", reply.silentMillis())
-                .with("silence", reply.silentMillis() == 0 ? "" : "no answer");
+        boolean down = reply.isDown(status.inSync().contains(new ServerId(peer.id())));
+        fields.with("silent_millis", down ? reply.unansweredMillis() : 0)
+                .with("silence", down ? "no answer" : "")
+                .with("awaited_millis", down ? 0 : reply.unansweredMillis());
         if (reply.conditions() != null) {
             fields.with("conditions", translatable(reply.conditions()));
         }
         var server = reply.server();
         if (server == null) {
-            return fields.with("serving", false).with("connections", 0);
+            return down
+                    ? fields.with("serving", false).with("connections", 0)
+                    : fields.with("role", roleOfUnasked(peer, status));
         }
         if (server.refuses()) {
             return fields.with("role", roleOfUnasked(peer, status)).with("refusal", server.silence());

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// The last replies of the other servers to `srvr` and `cond`, and now and then to `hash`. A server that hangs does
 /// not delay the replies of the others.
 final class PeerReplies {
-    private static final int TIMEOUT_MILLIS = 3_000;
+    /// A server that is short of CPU time may need seconds.
+    private static final int TIMEOUT_MILLIS = 5_000;
 
     /// How long a page waits for servers that have just been asked.
     private static final int WAIT_MILLIS = 500;
@@ -34,13 +35,30 @@ final class PeerReplies {
     /// Where a server is asked.
     record Port(ServerAddress address, boolean tls) {}
 
+    /// What has become of the last question.
+    enum Contact {
+        REPLIED,
+        /// The reply is still awaited, and the question before has not failed.
+        AWAITED,
+        /// It has timed out, or it is still awaited after a failure.
+        OVERDUE,
+        /// The connection was refused or has broken.
+        FAILED
+    }
+
     /// @param server its last reply; null if there was none
-    /// @param silentMillis 0 if it has replied to the last question
+    /// @param unansweredMillis the time since the first question without a reply; 0 if there is none
     /// @param conditions null if they are unknown
     record Reply(
             @Nullable RunningServer server,
-            long silentMillis,
-            @Nullable List<Condition> conditions) {}
+            Contact contact,
+            long unansweredMillis,
+            @Nullable List<Condition> conditions) {
+        /// @param inSync whether the server keeps up with the leader, which a frozen server cannot
+        boolean isDown(boolean inSync) {
+            return contact == Contact.FAILED || (contact == Contact.OVERDUE && !inSync);
+        }
+    }
 
     private static final class Peer {
         /// Only the polling thread uses these two fields, and there is only one such thread at a time.
@@ -51,7 +69,6 @@ final class PeerReplies {
         private final ConditionQuery query = new ConditionQuery();
         private @Nullable RunningServer last;
         private @Nullable List<Condition> conditions;
-        private long askedNanos;
 
         /// The first question since its last reply. Servers are only asked while a page is open, so that reply may be
         /// much older than the silence.
@@ -59,6 +76,7 @@ final class PeerReplies {
 
         private boolean asking;
         private boolean silent;
+        private boolean timedOut;
 
         private Peer(Port port) {
             this.port = port;
@@ -69,9 +87,8 @@ final class PeerReplies {
                 return false;
             }
             asking = true;
-            askedNanos = System.nanoTime();
             if (!silent) {
-                unansweredNanos = askedNanos;
+                unansweredNanos = System.nanoTime();
             }
             return true;
         }
@@ -80,16 +97,19 @@ final class PeerReplies {
             conditions = ConditionQuery.wereReported(server) ? ConditionQuery.of(server) : null;
             asking = false;
             silent = !server.isRunning();
+            timedOut = server.timedOut();
             if (!silent) {
                 last = server;
             }
         }
 
         private synchronized Reply reply() {
-            long now = System.nanoTime();
-            boolean late = asking && now - askedNanos > TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS);
-            long silentMillis = silent || late ? Math.max(1, TimeUnit.NANOSECONDS.toMillis(now - unansweredNanos)) : 0;
-            return new Reply(last, silentMillis, conditions);
+            if (!silent && !asking) {
+                return new Reply(last, Contact.REPLIED, 0, conditions);
+            }
+            Contact contact = !silent ? Contact.AWAITED : timedOut || asking ? Contact.OVERDUE : Contact.FAILED;
+            long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - unansweredNanos);
+            return new Reply(last, contact, Math.max(1, millis), conditions);
         }
     }
 

@@ -47,6 +47,16 @@ public interface ServerStats {
     /// Returns the current connections of all client ports.
     Connections connections();
 
+    /// Returns the sessions that are connected to this server. May wait for the replica thread.
+    default List<ConnectedSession> connectedSessions() {
+        return List.of();
+    }
+
+    /// Returns the samples for the console's charts that were taken after this uptime; no fields without a console.
+    default Fields samplesAfter(long uptimeMillis) {
+        return new Fields();
+    }
+
     Configured configured();
 
     /// The URL of the HTTP commands, with the address and the port that are bound; empty if there is none.

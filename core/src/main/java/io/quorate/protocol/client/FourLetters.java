@@ -17,6 +17,9 @@ public final class FourLetters {
     /// The letters `sess`.
     private static final int SESSION = 0x73657373;
 
+    /// The letters `hour`.
+    private static final int LAST_HOUR = 0x686f7572;
+
     private FourLetters() {}
 
     /// Whether these bytes are four lower-case letters, or what telnet sends on Ctrl-C.
@@ -32,7 +35,7 @@ public final class FourLetters {
 
     /// How many bytes follow the word.
     public static int argumentBytes(int bytes) {
-        return bytes == SET_TRACE_MASK || bytes == SESSION ? Long.BYTES : 0;
+        return bytes == SET_TRACE_MASK || bytes == SESSION || bytes == LAST_HOUR ? Long.BYTES : 0;
     }
 
     /// @param argument the bytes after the word

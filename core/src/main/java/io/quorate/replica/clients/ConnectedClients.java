@@ -98,6 +98,12 @@ final class ConnectedClients {
         return counts;
     }
 
+    Map<SessionId, List<Identity>> identities() {
+        Map<SessionId, List<Identity>> identities = new LinkedHashMap<>();
+        byConnection.forEach((ignored, client) -> identities.put(client.session(), client.identities()));
+        return identities;
+    }
+
     @Nullable
     Client byConnection(ConnectionId connection) {
         return byConnection.get(connection);

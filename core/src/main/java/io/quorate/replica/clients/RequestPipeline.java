@@ -1,5 +1,6 @@
 package io.quorate.replica.clients;
 
+import io.quorate.model.Identity;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
@@ -181,6 +182,10 @@ public final class RequestPipeline {
 
     public Map<SessionId, Integer> watchCounts() {
         return clients.watchCounts();
+    }
+
+    public Map<SessionId, List<Identity>> identities() {
+        return clients.identities();
     }
 
     public Map<ClientRule, Long> clientRules() {

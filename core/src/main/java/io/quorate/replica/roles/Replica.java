@@ -1,5 +1,6 @@
 package io.quorate.replica.roles;
 
+import io.quorate.model.Identity;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
@@ -379,6 +380,11 @@ public final class Replica {
     /// The number of watched paths of each connected session. This visits the clients, but not their watches.
     public Map<SessionId, Integer> watchCounts() {
         return pipeline.watchCounts();
+    }
+
+    /// The identities of each connected session.
+    public Map<SessionId, List<Identity>> identities() {
+        return pipeline.identities();
     }
 
     /// The operator's rules in force, and how often each has applied.

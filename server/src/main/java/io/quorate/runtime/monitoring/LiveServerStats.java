@@ -4,6 +4,8 @@ package io.quorate.runtime.monitoring;
 
 
 import io.quorate.admin.AdminOperations;
+import io.quorate.admin.ConnectedSession;
+import io.quorate.admin.Fields;
 import io.quorate.admin.RecentEvents;
 import io.quorate.admin.Secrets;
 import io.quorate.admin.ServerStats;
@@ -54,6 +56,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// The statistics of a running server. The replica thread publishes its state here, and
@@ -88,6 +91,7 @@ public final class LiveServerStats implements ServerStats {
     private volatile Sizes proposalSizes = Sizes.NONE;
     private final DiskCondition diskCondition = new DiskCondition();
     private volatile Zxid knownCommitted = Zxid.ZERO;
+    private volatile LongFunction<Fields> samples = ignored -> new Fields();
     private volatile String adminUrl = "";
     private volatile int clientPort = -1;
     private volatile int secureClientPort = -1;
@@ -352,6 +356,20 @@ public final class LiveServerStats implements ServerStats {
     public Connections connections() {
         ClientListener listener = clients;
         return listener == null ? Connections.NONE : listener.table();
+    }
+
+    @Override
+    public List<ConnectedSession> connectedSessions() {
+        return ConnectedSessions.of(this);
+    }
+
+    public void setSamples(LongFunction<Fields> afterUptime) {
+        samples = afterUptime;
+    }
+
+    @Override
+    public Fields samplesAfter(long uptimeMillis) {
+        return samples.apply(uptimeMillis);
     }
 
     /// The latencies of {@link #connections}, without a visit to each connection.

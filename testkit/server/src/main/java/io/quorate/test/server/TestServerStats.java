@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 
 /// The statistics behind the four-letter words. A test server records no metrics, so many values are empty.
 record TestServerStats(InProcessServer server, Measurements measurements, AtomicLong traceMask) implements ServerStats {
-    private static final Set<String> WORDS_WITH_ARGUMENT = Set.of("stmk", "sess");
+    private static final Set<String> WORDS_WITH_ARGUMENT = Set.of("stmk", "sess", "hour");
     private static final Path NO_PATH = Path.of("");
     private static final String VERSION = Version.current().line();
 
     /// Returns the reply to a four-letter word, or null if the word is unknown.
     static @Nullable String answer(InProcessServer server, String word) {
-        if (word.equals("cond")) {
+        if (word.equals("cond") || word.equals("conn")) {
             // A test server evaluates no conditions, and has no JSON library.
             return null;
         }

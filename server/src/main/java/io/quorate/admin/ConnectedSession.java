@@ -1,0 +1,115 @@
+package io.quorate.admin;
+
+import static io.quorate.admin.json.JsonTree.field;
+
+import io.quorate.admin.json.JsonTree;
+import io.quorate.model.SessionId;
+import io.quorate.tree.Tree;
+import io.quorate.tree.Znode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// A session and its connection, as the word `conn` reports it for the consoles of other servers.
+///
+/// A session's password follows from its id, so the reply has ids only if `cons` shows them anyway. Without the id, a
+/// server finds the session by `ephemeralZxid` in its own tree. A hash of the id could be reversed by trying ids.
+///
+/// @param id `NONE` if it is withheld
+/// @param ephemeralZxid see {@link #ephemeralZxidOf}
+/// @param address of the client, with its port
+/// @param details null if the server reports only what `cons` does
+public record ConnectedSession(
+        SessionId id,
+        long ephemeralZxid,
+        String address,
+        long sinceMillis,
+        long timeoutMillis,
+        long requests,
+        @Nullable Details details) {
+    public static final String WORD = "conn";
+
+    /// A reply with this many sessions has about 2 MB.
+    public static final int MAX_REPORTED = 10_000;
+
+    /// @param client the name by which load and rules know the client
+    /// @param logins such as `digest:alice`, without secrets
+    public record Details(String client, List<String> logins, boolean encrypted, long watches) {}
+
+    /// The zxid that created the first ephemeral znode of `session`; 0 if it has none. It identifies the session, as
+    /// each txn comes from one session.
+    public static long ephemeralZxidOf(SessionId session, Tree tree) {
+        var paths = tree.ephemeralsOf(session).iterator();
+        Znode first = paths.hasNext() ? tree.find(paths.next().getKey()) : null;
+        return first == null ? 0 : first.stat().czxid();
+    }
+
+    public static String reply(List<ConnectedSession> sessions, boolean withIds) {
+        List<Fields> reported = sessions.stream().limit(MAX_REPORTED).map(one -> one.fields(withIds)).toList();
+        return Json.line(new Fields().with("sessions", reported)) + "\n";
+    }
+
+    private Fields fields(boolean withId) {
+        Fields fields = new Fields()
+                .with("id", withId ? id : SessionId.NONE)
+                .with("ephemeral_zxid", Numbers.hex(ephemeralZxid))
+                .with("address", address)
+                .with("since", sinceMillis)
+                .with("timeout_millis", timeoutMillis)
+                .with("requests", requests);
+        return details == null
+                ? fields
+                : fields.with("client", details.client())
+                        .with("logins", details.logins())
+                        .with("encrypted", details.encrypted())
+                        .with("watches", details.watches());
+    }
+
+    /// Empty for any other reply.
+    public static Optional<List<ConnectedSession>> parse(String reply) {
+        try {
+            List<ConnectedSession> sessions = new ArrayList<>();
+            for (Object item : field(JsonTree.parse(reply), "sessions", List.class)) {
+                sessions.add(new ConnectedSession(
+                        new SessionId(whole(item, "id")),
+                        whole(item, "ephemeral_zxid"),
+                        field(item, "address", String.class),
+                        whole(item, "since"),
+                        whole(item, "timeout_millis"),
+                        whole(item, "requests"),
+                        item instanceof Map<?, ?> fields && fields.containsKey("client") ? detailsIn(item) : null));
+            }
+            return Optional.of(sessions);
+        } catch (IOException | NumberFormatException ignored) {
+            return Optional.empty();
+        }
+    }
+
+    /// From a line of `cons`; empty if the connection has no session.
+    public static Optional<ConnectedSession> ofCons(String address, Map<String, String> line) {
+        try {
+            SessionId id = new SessionId(whole(line, "sid"));
+            return Optional.of(new ConnectedSession(
+                    id, 0, address, whole(line, "est"), whole(line, "to"), whole(line, "recved"), null));
+        } catch (IOException | NumberFormatException ignored) {
+            return Optional.empty();
+        }
+    }
+
+    private static Details detailsIn(Object item) throws IOException {
+        List<?> logins = field(item, "logins", List.class);
+        return new Details(
+                field(item, "client", String.class),
+                logins.stream().map(Object::toString).toList(),
+                Boolean.parseBoolean(field(item, "encrypted", String.class)),
+                whole(item, "watches"));
+    }
+
+    private static long whole(Object item, String name) throws IOException {
+        String text = field(item, name, String.class);
+        return text.startsWith("0x") ? Long.parseUnsignedLong(text.substring(2), 16) : Long.parseLong(text);
+    }
+}

@@ -6,7 +6,7 @@ import { servers } from './ensemble.js';
 import { refreshAll } from './live.js';
 import { forgetCursor } from './overview/chart.js';
 import { conditionList, conditions } from './overview/conditions.js';
-import { lastHour } from './overview/samples.js';
+import { lastHour, refreshPeers } from './overview/samples.js';
 import { trends } from './overview/trends.js';
 import { verdict } from './overview/verdict.js';
 import { ensemble } from './status.js';
@@ -14,6 +14,8 @@ import { ensemble } from './status.js';
 addEventListener('hashchange', forgetCursor);
 
 function view(draw) {
+  // Here, as the first refresh of the page does not know the other servers yet.
+  refreshPeers(draw);
   const all = conditions(ensemble());
   return html`
     ${verdict(ensemble(), all)}

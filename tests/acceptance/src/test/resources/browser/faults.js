@@ -14,6 +14,7 @@ async function visitFaults(page, { port, pids, picture }) {
   await page.locator('tr.gone').getByText(/^no reply for/).waitFor();
   await page.locator('.conditions [data-kind=no_spare_voter]').getByText('What to do:').waitFor();
   await page.locator('.verdict:not(.well)').getByText(`No reply from server ${state.leader}.`).waitFor();
+  await page.getByText(`Samples of server ${state.leader} are missing.`).waitFor();
   await picture('leader-gone');
 
   process.kill(pids[other - 1], 'SIGKILL');

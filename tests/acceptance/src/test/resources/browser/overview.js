@@ -18,10 +18,30 @@ async function visitCharts(page) {
   await page.locator('#chart-requests .mark').first().waitFor({ state: 'attached' });
   const status = await page.evaluate(async () => (await fetch('api/samples?after=soon')).status);
   assert.equal(status, 400);
+
+  await page.locator('#chart-requests').getByText('sum of the servers').waitFor();
+  await page.getByLabel('Charts of').selectOption('2');
+  await page.locator('#chart-requests').getByText('reads here').waitFor();
+  assert.equal(await page.evaluate(async () => (await fetch('api/peer-samples?server=9')).status), 404);
+  await checkMerging(page);
+}
+
+/// The first server started ten seconds after the second, which is down by now.
+async function checkMerging(page) {
+  const merged = await page.evaluate(async () => {
+    const samples = (value) => [5000, 10_000, 15_000].map((uptime) => ({
+      uptime_millis: uptime, reads_per_second: value, read_p99_micros: value, free_log_bytes: value, sessions: 5 + value, local_sessions: value,
+    }));
+    const { merge } = await import('./overview/merge.js');
+    return merge([{ origin: 10_300, samples: samples(1) }, { origin: 0, samples: samples(10), problem: 'no_reply' }]).samples;
+  });
+  assert.deepEqual(merged.map((one) => one.reads_per_second), [10, 10, 11, 1, 1]);
+  assert.deepEqual([merged[2].read_p99_micros, merged[2].free_log_bytes, merged[2].sessions], [10, 1, 16]);
 }
 
 /// With the samples of a server that has run for two hours, had an election half an hour ago, and then restarts.
 async function visitAnHour(page) {
+  await page.getByLabel('Charts of').selectOption('1');
   const real = await page.evaluate(async () => (await fetch('api/samples')).json());
   const sample = (uptime, znodes, epoch) => ({ ...real.samples.at(-1), uptime_millis: uptime, znodes, epoch, serving: true });
   let reply = {
@@ -64,6 +84,7 @@ async function visitAnHour(page) {
   assert.equal(await slider.getAttribute('aria-valuemax'), '0');
   await page.unroute('**/api/news*');
   await page.unroute('**/api/samples*');
+  await page.getByLabel('Charts of').selectOption('');
 }
 
 /// The titles and values that do not fit into their boxes, and so are printed over others.

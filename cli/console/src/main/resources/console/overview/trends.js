@@ -1,12 +1,14 @@
-// The charts of the last hour.
+// The charts of the last hour, for the ensemble or for one server.
 
 import { html } from '../lib/lit-html.js';
 import { electionTimes } from '../elections.js';
 import { clock, duration, latency, number, size, timeOfDay } from '../format.js';
-import { ensemble } from '../status.js';
+import { problemNotes, reason } from '../peers.js';
+import { ensemble, serversNamed } from '../status.js';
 import { t } from '../words.js';
 import { chart } from './chart.js';
-import { HOUR, lastHour } from './samples.js';
+import { merge } from './merge.js';
+import { HOUR, lastHour, peerHours } from './samples.js';
 
 const MINUTE = 60_000;
 const RECENT = 5 * MINUTE;
@@ -25,46 +27,54 @@ const LIMITS = new Set(['limit_bytes', 'low_disk_bytes']);
 
 let longest = HOUR;
 
+/// The id of the server that the visitor has chosen; empty for all.
+let chosen = '';
+
 /// @param all keys of a sample, with their names; a name may be false
 const series = (all) => Object.entries(all).filter(([, name]) => name)
   .map(([key, name], i) => ({ key, name, type: LIMITS.has(key) ? 'limit' : ['first', 'second', 'third'][i] }));
 
-function disk({ log_disk_bytes: log, snapshot_disk_bytes: snapshots, separate_log_directory: isSeparate }) {
+function disk({ log_disk_bytes: log, snapshot_disk_bytes: snapshots, separate_log_directory: isSeparate }, isMerged) {
   const sizes = [...new Set([log, snapshots])].filter(Boolean).map(size);
+  const total = sizes.length ? t('of {size}', { size: sizes.join(' / ') }) : '';
   return {
-    id: 'disk', title: t('Disk'), note: sizes.length ? t('of {size}', { size: sizes.join(' / ') }) : '', unit: BYTES,
+    id: 'disk', title: t('Disk'), note: isMerged ? t('fullest server') : total, unit: BYTES,
     series: series(isSeparate
       ? { free_log_bytes: t('free for the log'), free_snapshot_bytes: t('free for snapshots') }
       : { free_log_bytes: t('free'), low_disk_bytes: t('warning below') }),
   };
 }
 
-function contents(known) {
+/// @param hours those of the servers that the charts are about
+function contents(known, hours) {
   const { samples, max_heap_bytes: heap } = known;
-  const inEnsemble = !ensemble().standalone;
+  const isMerged = hours.length > 1;
+  const isOneOfMany = !isMerged && !ensemble().standalone;
+  // Txns also cover the servers without samples.
+  const txns = hours.some((hour) => !hour.samples.length) && t('all writes');
   return [
     {
-      id: 'requests', title: t('Requests'), note: '', unit: RATE,
-      series: series(inEnsemble
+      id: 'requests', title: t('Requests'), note: isMerged ? t('sum of the servers') : '', unit: RATE,
+      series: series(isOneOfMany
         ? { reads_per_second: t('reads here'), writes_per_second: t('writes here'), txns_per_second: t('all writes') }
-        : { reads_per_second: t('reads'), writes_per_second: t('writes') }),
+        : { reads_per_second: t('reads'), writes_per_second: t('writes'), txns_per_second: txns }),
     },
     {
-      id: 'latency', title: t('Latency'), note: t('99th percentile'), unit: MICROS,
+      id: 'latency', title: t('Latency'), note: isMerged ? t('99th percentile, slowest server') : t('99th percentile'), unit: MICROS,
       series: series({ read_p99_micros: t('reads'), write_p99_micros: t('writes') }),
     },
     { id: 'znodes', title: t('Znodes'), note: '', unit: COUNT, series: series({ znodes: t('total'), ephemerals: t('ephemerals') }) },
     {
       id: 'sessions', title: t('Sessions'), note: '', unit: COUNT,
-      series: series({ sessions: t('total'), connections: inEnsemble ? t('connections here') : t('connections') }),
+      series: series({ sessions: t('total'), connections: isOneOfMany ? t('connections here') : t('connections') }),
     },
     {
-      id: 'heap', title: t('Heap'), note: t('of {size}', { size: size(heap) }), unit: BYTES,
+      id: 'heap', title: t('Heap'), note: isMerged ? t('fullest server') : t('of {size}', { size: size(heap) }), unit: BYTES,
       series: series({
         data_bytes: t('data'), limit_bytes: samples.some((one) => one.limit_bytes !== null) && t('limit for data'), heap_bytes: t('used heap'),
       }),
     },
-    disk(known),
+    disk(known, isMerged),
   ];
 }
 
@@ -89,8 +99,15 @@ function outages(samples) {
   return all;
 }
 
-function periodOf({ samples, time, uptime_millis: uptime }, events) {
-  const startedAt = time - uptime;
+/// When a server started, by the clock of this server, which the events have, too.
+function startOf({ origin }) {
+  const own = lastHour.value;
+  return own.time - own.uptime_millis + origin - own.origin;
+}
+
+function periodOf(known, events) {
+  const { samples } = known;
+  const startedAt = startOf(known);
   const newest = samples.at(-1).uptime_millis;
   // After a start, the samples fill the charts.
   const span = Math.min(longest, Math.max(MINUTE, newest));
@@ -110,12 +127,14 @@ function periodOf({ samples, time, uptime_millis: uptime }, events) {
 let drawn = { inputs: [] };
 
 /// The same object until there is something new, so that the charts keep their lines.
-function currentPeriod(known, events) {
-  const inputs = [known, events, longest];
+function current(hours, events) {
+  const inputs = [hours.length, ...hours, events, longest];
   if (inputs.some((input, i) => input !== drawn.inputs[i])) {
-    drawn = { inputs, period: periodOf(known, events) };
+    const sampled = hours.filter((hour) => hour.samples.length);
+    const known = sampled.length > 1 ? merge(sampled) : sampled[0];
+    drawn = { inputs, known, period: known && periodOf(known, events) };
   }
-  return drawn.period;
+  return drawn;
 }
 
 function choose(span, draw) {
@@ -131,24 +150,50 @@ const choice = (draw) => html`
 
 const legend = (period) => html`
   <p class="legend">
-    ${period.from === 0 ? html`<span>${t('since its start at {time}', { time: clock(period.startedAt) })}</span>` : ''}
+    ${period.from === 0 ? html`<span>${t('since the start at {time}', { time: clock(period.startedAt) })}</span>` : ''}
     ${period.elections.length ? html`<span class="marks">${t('election')}</span>` : ''}
     ${period.outages.length ? html`<span class="outages">${t('not serving')}</span>` : ''}
   </p>`;
 
+const serverChoice = (draw) => html`
+  <select aria-label=${t('Charts of')} @change=${(event) => { chosen = event.target.value; draw(); }}>
+    <option value="" .selected=${!chosen}>${t('all servers')}</option>
+    ${ensemble().servers.map((server) => html`
+      <option value=${server.id} .selected=${String(server.id) === chosen}>${serversNamed([server])}</option>`)}
+  </select>`;
+
+const idOf = (hour) => hour.id ?? ensemble().self;
+
+function chosenHours() {
+  const all = [lastHour.value, ...peerHours()];
+  const one = all.filter((hour) => String(idOf(hour)) === chosen);
+  // The server may have left the ensemble.
+  chosen = one.length ? chosen : '';
+  return one.length ? one : all;
+}
+
+/// A restart loses the samples of a server, so the sums before it are too low.
+const restarts = (hours, period) => hours.filter((hour) => startOf(hour) > period.startedAt + period.from + MINUTE).map((hour) => html`
+  <p class="missing">${t('The samples of server {server} begin with its start at {time}.', { server: idOf(hour), time: timeOfDay(startOf(hour)) })}</p>`);
+
+const gap = (servers, problem) => [t('Samples of {servers} are missing.', { servers: serversNamed(servers) }), reason(problem, 'hour')];
+
 /// @param events those of the elections
 export function trends(events, draw) {
-  const known = lastHour.value;
-  const period = known.samples.length && ensemble().version ? currentPeriod(known, events) : null;
+  const hours = chosenHours();
+  const { known, period } = lastHour.value.time && ensemble().version ? current(hours, events) : {};
   return html`
     <section class="trends" aria-labelledby="trends">
       <div class="heading">
-        <h2 id="trends">${t('The last hour on this server')}</h2>
+        <h2 id="trends">${t('The last hour')}</h2>
+        ${ensemble().servers.length > 1 ? serverChoice(draw) : ''}
         ${period ? legend(period) : ''}
-        ${known.uptime_millis > RECENT ? choice(draw) : ''}
+        ${period?.to > RECENT ? choice(draw) : ''}
       </div>
-      ${period
-        ? html`<div class="charts">${contents(known).map((content) => chart(period, content, draw))}</div>`
-        : html`<p class="hint">${t('Waiting for the first sample.')}</p>`}
+      ${period ? html`
+        <div class="charts">${contents(known, hours).map((content) => chart(period, content, draw))}</div>
+        ${restarts(hours, period)}` : ''}
+      ${period || hours[0].problem ? '' : html`<p class="hint">${t('Waiting for the first sample.')}</p>`}
+      ${problemNotes(hours, gap)}
     </section>`;
 }

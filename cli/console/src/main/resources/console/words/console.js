@@ -125,6 +125,19 @@ export const CHINESE = {
   'Server {server} went away.': '服务器 {server} 已离开。',
   'Server {server} is back.': '服务器 {server} 已恢复。',
 
+  // What other servers do not report.
+  'The reply is still awaited.': '仍在等待响应。',
+  'An earlier release does not report them. Upgrade it.': '旧版本不提供这些数据，请升级。',
+  'Add the client ports to the server.N lines of the configuration.': '请在配置的 server.N 行中写明客户端端口。',
+  'A server records them only if its console is enabled.': '只有启用了控制台的服务器才会采样。',
+  'There is no reply.': '对方没有响应。',
+  'A server without a leader does not report them.': '没有 leader 的服务器不提供这些数据。',
+  'Add {word} to 4lw.commands.whitelist there, and run quorate reload.':
+    '请把 {word} 加入其 4lw.commands.whitelist，再运行 quorate reload。',
+  'TLS fails. Check the key store and the trust store.': 'TLS 连接失败，请检查密钥库和信任库。',
+  'There are too many. The console of each server lists all of its own.': '数量过多，请到各服务器自己的控制台查看。',
+  'ZooKeeper does not report them. Migrate it.': 'ZooKeeper 不提供这些数据，请迁移。',
+
   // Sessions.
   session: '会话',
   client: '客户端',

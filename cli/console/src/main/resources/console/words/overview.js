@@ -31,9 +31,17 @@ export const OVERVIEW = {
   'What to do:': '处理方法：',
 
   // The charts.
-  'The last hour on this server': '本服务器最近一小时',
+  'The last hour': '最近一小时',
   'Waiting for the first sample.': '正在等待第一次采样。',
-  'since its start at {time}': '自 {time} 启动以来',
+  'since the start at {time}': '自 {time} 启动以来',
+  'Charts of': '图表范围',
+  'all servers': '所有服务器',
+  'sum of the servers': '各服务器合计',
+  'fullest server': '占用最高的服务器',
+  '99th percentile, slowest server': 'P99，最慢的服务器',
+  'Samples of {servers} are missing.': '缺少{servers} 的采样。',
+  'The samples of server {server} begin with its start at {time}.':
+    '服务器 {server} 于 {time} 启动，此前没有它的采样。',
   Period: '时间范围',
   election: '选举',
   'not serving': '未提供服务',

@@ -25,6 +25,7 @@ final class Console implements ConsolePages {
     private final RecentEvents events;
     private final EnsemblePage ensemble;
     private final Sampler samples;
+    private final PeerSamples peerSamples;
     private final VisitorSessions visitors;
     private final ZnodeRoutes znodes;
     private final SessionsPage sessions;
@@ -37,12 +38,15 @@ final class Console implements ConsolePages {
         this.stats = stats;
         ServerConfig config = stats.config();
         this.events = stats.recentEvents();
-        this.ensemble = new EnsemblePage(stats, config);
+        PeerProbe secure = new PeerProbe(config.clientTls());
+        PeerWords peers = new PeerWords(stats, secure);
+        this.ensemble = new EnsemblePage(stats, secure);
+        this.peerSamples = new PeerSamples(peers);
         this.visitors = new VisitorSessions(stats, config);
         this.znodes = new ZnodeRoutes(stats, visitors, config);
         this.sessions = new SessionsPage(stats);
         this.signIn = new PasswordCheck(stats, config.auth(), visitors);
-        this.clients = new ClientsPage(stats, visitors, rules, new PeerProbe(config.clientTls()));
+        this.clients = new ClientsPage(stats, visitors, rules, secure);
         this.leader = new LeaderChange(stats, visitors);
         this.samples = new Sampler(stats);
         samples.start();
@@ -68,6 +72,9 @@ final class Console implements ConsolePages {
             check(route, request);
             if (route.equals("export") && request.method().equals("GET")) {
                 return znodes.export(request);
+            }
+            if (route.equals("peer-samples")) {
+                return WebResponse.text(200, "application/json", peerSamples.answer(request));
             }
             return json(200, answer(route, request));
         } catch (HttpErrorException e) {

@@ -10,7 +10,6 @@ import io.quorate.console.PeerReplies.Port;
 import io.quorate.model.ServerId;
 import io.quorate.probe.Hosts;
 import io.quorate.replica.Status;
-import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import java.util.List;
 import java.util.Locale;
@@ -23,9 +22,9 @@ final class EnsemblePage {
     private final LiveServerStats stats;
     private final PeerReplies replies;
 
-    EnsemblePage(LiveServerStats stats, ServerConfig config) {
+    EnsemblePage(LiveServerStats stats, PeerProbe secure) {
         this.stats = stats;
-        this.replies = new PeerReplies(new PeerProbe(config.clientTls()));
+        this.replies = new PeerReplies(secure);
     }
 
     /// This server's own status, and the last replies of the others if the configuration contains their client

@@ -47,13 +47,18 @@ final class Sampler implements AutoCloseable {
     }
 
     void start() {
+        stats.setSamples(this::after);
         thread.start();
     }
 
     /// With the parameter `after`, an uptime in milliseconds, only the later samples.
     Fields answer(WebRequest request) throws HttpErrorException {
-        List<Fields> wanted =
-                samples.after(Numbers.parseLong("after", request.parameters().getOrDefault("after", "-1")));
+        return after(Numbers.parseLong("after", request.parameters().getOrDefault("after", "-1")));
+    }
+
+    /// Also the reply to the word `hour`.
+    Fields after(long uptimeMillis) {
+        List<Fields> wanted = samples.after(uptimeMillis);
         DiskSpace log = stats.diskCondition().logSpace();
         DiskSpace snapshots = stats.diskCondition().dataSpace();
         return new Fields()
@@ -116,6 +121,7 @@ final class Sampler implements AutoCloseable {
                 .with("znodes", counts.znodes())
                 .with("ephemerals", counts.ephemerals())
                 .with("sessions", counts.sessions() + counts.localSessions())
+                .with("local_sessions", counts.localSessions())
                 .with("connections", counts.connections())
                 // Including garbage.
                 .with("heap_bytes", jvm.totalMemory() - jvm.freeMemory())

@@ -64,6 +64,9 @@ const marks = (client) => load.value.rules.filter((rule) => rule.client === clie
 const ruleButton = (client, draw) => (ensemble().changes && client !== OTHERS ? html`
   <button class="lead" aria-label=${t('New rule for {client}', { client })} @click=${() => choose(client, draw)}>${t('New rule')}</button>` : '');
 
+const sessionsLink = ({ client, sessions }) => (client === OTHERS || !sessions ? number(sessions) : html`
+  <a href="#/Sessions?${new URLSearchParams({ client })}" title=${t('Show the sessions')}>${number(sessions)} ›</a>`);
+
 const clientColumns = (draw) => [
   {
     title: t('client'),
@@ -76,7 +79,7 @@ const clientColumns = (draw) => [
   { title: t('writes'), type: 'number', cell: (one) => rate(one.writes) },
   { title: t('connects'), type: 'number', cell: (one) => rate(one.connects) },
   { title: t('in / out'), type: 'number', cell: (one) => html`${size(one.bytes_in)} <span class="line">${size(one.bytes_out)}</span>` },
-  { title: t('sessions'), type: 'number', cell: (one) => number(one.sessions) },
+  { title: t('sessions'), type: 'number', cell: sessionsLink },
   { title: t('watches'), type: 'number', cell: (one) => number(one.watches) },
   { title: t('ephemerals'), type: 'number', cell: (one) => number(one.ephemerals) },
   {

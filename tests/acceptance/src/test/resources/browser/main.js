@@ -114,6 +114,18 @@ async function visitClients(page, picture) {
   await refusal.waitFor({ state: 'detached' });
 }
 
+/// The client is connected to another server than the console's.
+async function followClient(page, picture) {
+  await page.locator('.load tr', { hasText: 'digest:bob' }).getByTitle('Show the sessions').click();
+  const rows = page.locator('.sessions tbody tr');
+  await rows.getByText('digest:bob', { exact: true }).waitFor();
+  assert.deepEqual(await rows.locator('[data-title=server]').allInnerTexts(), ['2']);
+  assert.equal(await rows.getByRole('button').count(), 0);
+  await picture('sessions-of-client');
+  await page.getByRole('link', { name: 'Show all' }).click();
+  await rows.nth(1).waitFor();
+}
+
 async function visitLatencies(page, picture) {
   await page.getByRole('link', { name: 'Latencies' }).click();
   await page.getByText('get_data', { exact: true }).waitFor();
@@ -218,6 +230,7 @@ async function visit(page, complaints) {
   await visitZnodes(page, url, picture);
   await changeLeader(page, picture);
   await visitClients(page, picture);
+  await followClient(page, picture);
   await visitSessions(page, picture);
   await visitLatencies(page, picture);
   await visitBackups(page, picture);

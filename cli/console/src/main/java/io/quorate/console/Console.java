@@ -44,7 +44,7 @@ final class Console implements ConsolePages {
         this.peerSamples = new PeerSamples(peers);
         this.visitors = new VisitorSessions(stats, config);
         this.znodes = new ZnodeRoutes(stats, visitors, config);
-        this.sessions = new SessionsPage(stats);
+        this.sessions = new SessionsPage(stats, new PeerSessions(peers));
         this.signIn = new PasswordCheck(stats, config.auth(), visitors);
         this.clients = new ClientsPage(stats, visitors, rules, secure);
         this.leader = new LeaderChange(stats, visitors);

@@ -70,6 +70,8 @@ final class ConsoleTest {
         create(zk, "/app/config", "{\"port\":80}", ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         create(zk, "/app/secret", "for alice", List.of(new ACL(ZooDefs.Perms.ALL, alice)), CreateMode.PERSISTENT);
         create(zk, "/app/here", "", ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+        ZooKeeper elsewhere = testbed.closing(new ZooKeeper("127.0.0.1:" + (port + 1), 20_000, _ -> {}));
+        elsewhere.addAuthInfo("digest", "bob:builder".getBytes(StandardCharsets.UTF_8));
 
         List<String> arguments = new ArrayList<>(
                 List.of(Integer.toString(port + ADMIN_PORTS), TOKEN, pictures().toString()));

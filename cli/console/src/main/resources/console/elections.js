@@ -5,6 +5,7 @@ import { repeat } from './lib/directives/repeat.js';
 import { get } from './api.js';
 import { clock, duration } from './format.js';
 import { source } from './live.js';
+import { isActive } from './status.js';
 import { sentences, t, tell } from './words.js';
 
 export const events = source(async () => (await get('news')).news, []);
@@ -30,9 +31,9 @@ function chapters(seen) {
     if (event.kind === 'start') {
       open = { kind: 'election', time: event.time, started: true, steps: [], lost: [] };
       all.push(open);
-    } else if (event.kind === 'role' && event.serving) {
+    } else if (event.kind === 'role' && isActive(event)) {
       if (open) {
-        Object.assign(open, { end: event.time, leader: event.leader, epoch: event.epoch });
+        Object.assign(open, { end: event.time, leader: event.leader, epoch: event.epoch, isDedicated: event.dedicated_leader });
       }
       [open, leader] = [null, event.leader];
     } else if (event.kind === 'role' && !open) {
@@ -97,6 +98,9 @@ function others(one) {
 
 function pause(one, self) {
   const time = duration((one.end ?? Date.now()) - one.time);
+  if (one.isDedicated) {
+    return t('It led after {time}.', { time });
+  }
   if (one.started) {
     return one.end ? t('It served clients after {time}.', { time }) : t('It has not served clients for {time}.', { time });
   }

@@ -5,7 +5,7 @@ import { request } from './api.js';
 import { events } from './elections.js';
 import { duration, number } from './format.js';
 import { refreshAll } from './live.js';
-import { ensemble as state, isSilent, isSlow, refresh as refreshState } from './status.js';
+import { ensemble as state, isActive, isSilent, isSlow, refresh as refreshState } from './status.js';
 import { table } from './table.js';
 import { t } from './words.js';
 
@@ -65,7 +65,7 @@ async function makeLeader(id, draw) {
 /// A server without a client port in its line has no known role; the leader refuses if it cannot take over.
 const mayLead = (server) => server.votes && server.id !== state().leader && !isSilent(server) && (server.role ?? 'following') === 'following';
 
-const leaderButton = (server, draw) => (state().changes && state().serving && mayLead(server) ? html`
+const leaderButton = (server, draw) => (state().changes && isActive(state()) && mayLead(server) ? html`
   <button class="lead" ?disabled=${successor !== null} aria-label=${t('Make leader: server {server}', { server: server.id })}
     @click=${() => makeLeader(server.id, draw)}>${t('Make leader')}</button>` : '');
 
@@ -93,6 +93,9 @@ function health(server) {
   }
   if (server.holding) {
     return html`<span class="slow">${t('holds its clients')}</span>`;
+  }
+  if (server.dedicated_leader) {
+    return html`<span class="good">${t('leads only (leaderServes=no)')}</span>`;
   }
   if (!server.serving) {
     return html`<span class="slow">${server.read_only ? t('serves reads only') : t('serves no clients')}</span>`;

@@ -5,7 +5,7 @@ import { language, speak, t } from './words.js';
 import { showHidden } from './escapes.js';
 import { explain } from './failures.js';
 import { signing } from './sign.js';
-import { isServing, notice, refresh as refreshState, silentMillis } from './status.js';
+import { ensemble, isActive, notice, refresh as refreshState, silentMillis } from './status.js';
 import { overview } from './overview.js';
 import { znodes } from './znodes.js';
 import { sessions } from './sessions.js';
@@ -73,7 +73,7 @@ const frame = () => html`
   ${notice(name === 'Overview')}
   ${complaint ? html`
     <p class="notice bad" role="alert">${complaint} <button @click=${dismiss}>${t('Close')}</button></p>` : ''}
-  ${failure && isServing() && !silentMillis() ? html`<p class="notice bad" role="alert">${failure}</p>` : ''}
+  ${failure && isActive(ensemble()) && !silentMillis() ? html`<p class="notice bad" role="alert">${failure}</p>` : ''}
   <main tabindex="-1" class="${name === 'Overview' ? 'overview' : ''} ${silentMillis() ? 'old' : ''}">
     <h1 class="unseen">${t(name)}</h1>
     ${VIEWS[name].view(draw)}

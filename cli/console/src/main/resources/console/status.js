@@ -34,7 +34,8 @@ export async function refresh() {
 export const silentMillis = () =>
   (failing || (askedAt && Date.now() - askedAt > PATIENCE) ? Math.max(1, Date.now() - heardAt) : 0);
 
-export const isServing = () => Boolean(state.serving);
+/// Whether a server does all that its role asks for. A leader with leaderServes=no does, without serving clients.
+export const isActive = (server) => Boolean(server.serving || server.dedicated_leader);
 
 /// Whether another server is down or frozen.
 export const isSilent = (server) => server.silent_millis > 0;
@@ -91,7 +92,7 @@ export function notice(hasVerdict) {
         ${state.version ? t('All numbers are old.') : ''} ${t('The page tries again every two seconds.')}
         <span class="ago" aria-hidden="true">${t('No reply for {time}', { time: duration(silent) })}</span></p>`;
   }
-  if (!state.version || state.serving || hasVerdict) {
+  if (!state.version || isActive(state) || hasVerdict) {
     return '';
   }
   const [problem, works] = withoutLeader();

@@ -4,6 +4,7 @@ import { html } from './lib/lit-html.js';
 import { visitor } from './api.js';
 import { toField } from './escapes.js';
 import { hasEncodedName, shownName } from './names.js';
+import { ensemble } from './status.js';
 import { t } from './words.js';
 import * as acl from './znodes/acl.js';
 import * as actions from './znodes/actions.js';
@@ -54,6 +55,9 @@ async function follow() {
 
 /// Called every two seconds, and whenever the address changes.
 async function refresh() {
+  if (ensemble().dedicated_leader) {
+    return;
+  }
   try {
     await follow();
   } catch (e) {
@@ -176,6 +180,9 @@ const marking = () => {
 
 function view(redraw) {
   drawWith(redraw);
+  if (ensemble().dedicated_leader) {
+    return html`<p>${t('This leader serves no clients (leaderServes=no). Use the console of a follower to see znodes.')}</p>`;
+  }
   const inTree = Boolean(document.activeElement?.closest('.tree'));
   queueMicrotask(() => tree.keepFocus(inTree));
   return html`

@@ -9,7 +9,7 @@ const fs = require('node:fs/promises');
 const path = require('node:path');
 const { chromium } = require('playwright-core');
 const { visitZnodes } = require('./znodes.js');
-const { overflowing, visitAnHour, visitCharts } = require('./overview.js');
+const { overflowing, visitAnHour, visitCharts, visitDedicatedLeader } = require('./overview.js');
 const { visitFaults } = require('./faults.js');
 
 const [port, token, pictures, ...pids] = process.argv.slice(2);
@@ -227,6 +227,7 @@ async function visit(page, complaints) {
   await visitEnsemble(page, picture);
   await visitCharts(page);
   await visitAnHour(page);
+  await visitDedicatedLeader(page);
   await visitZnodes(page, url, picture);
   await changeLeader(page, picture);
   await visitClients(page, picture);

@@ -87,10 +87,28 @@ async function visitAnHour(page) {
   await page.getByLabel('Charts of').selectOption('');
 }
 
+/// With the replies of a leader that has leaderServes=no, and one follower whose reply is late.
+async function visitDedicatedLeader(page) {
+  const real = await page.evaluate(async () => (await fetch('api/ensemble')).json());
+  const dedicated = { serving: false, dedicated_leader: true, conditions: [] };
+  const follower = { role: 'following', serving: true, conditions: [], silent_millis: 0, awaited_millis: 0 };
+  const changes = [{ ...dedicated, role: 'leading' }, follower, { ...follower, awaited_millis: 900, zxid: '0x0' }];
+  const servers = real.servers.map((server, i) => ({ ...server, ...changes[i] }));
+  await page.route('**/api/ensemble*', (route) => route.fulfill({ json: { ...real, ...dedicated, leader: 1, in_sync: [1, 2, 3], servers } }));
+  await page.getByText('leads only (leaderServes=no)').waitFor();
+  await page.getByRole('heading', { name: 'All is well' }).waitFor();
+  assert.equal(await page.locator('.ensemble :is(s, .slow, .wrong)').count(), 0);
+  await page.getByRole('link', { name: 'Znodes' }).click();
+  await page.getByText('Use the console of a follower').waitFor();
+  await page.unroute('**/api/ensemble*');
+  await page.getByRole('link', { name: 'Overview' }).click();
+  await page.getByText('up to date').nth(2).waitFor();
+}
+
 /// The titles and values that do not fit into their boxes, and so are printed over others.
 const overflowing = (page) => page.evaluate(() =>
   [...document.querySelectorAll('.cards tbody :is(th, td), .chart :is(.head, dt, dd, .times), .conditions li > *')]
     .filter((box) => box.scrollHeight > box.clientHeight + 3 || box.scrollWidth > box.clientWidth + 3)
     .map((box) => box.dataset.title ?? box.textContent));
 
-module.exports = { overflowing, visitAnHour, visitCharts };
+module.exports = { overflowing, visitAnHour, visitCharts, visitDedicatedLeader };

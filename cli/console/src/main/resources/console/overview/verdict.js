@@ -1,7 +1,7 @@
 // The answer to "is it well?", and the facts behind it.
 
 import { html, svg } from '../lib/lit-html.js';
-import { isSilent, isSlow, serversNamed, silentMillis, withoutLeader } from '../status.js';
+import { isActive, isSilent, isSlow, serversNamed, silentMillis, withoutLeader } from '../status.js';
 import { sentences, t } from '../words.js';
 
 const SIGNS = {
@@ -12,7 +12,7 @@ const SIGNS = {
 };
 
 const others = (state) => state.servers.filter((server) => server.id !== state.self);
-const servesNobody = (server) => !isSilent(server) && server.serving === false;
+const servesNobody = (server) => !isSilent(server) && server.serving === false && !isActive(server);
 
 /// Null if this server cannot know: its leader does not tell, and it cannot ask all voters.
 function workingVoters(state) {
@@ -20,7 +20,7 @@ function workingVoters(state) {
   if (state.in_sync.length) {
     return voters.filter((server) => state.in_sync.includes(server.id));
   }
-  return voters.every((server) => server.serving !== undefined) ? voters.filter((server) => server.serving && !isSilent(server)) : null;
+  return voters.every((server) => server.serving !== undefined) ? voters.filter((server) => isActive(server) && !isSilent(server)) : null;
 }
 
 function redundancy(state) {
@@ -62,7 +62,7 @@ function judge(state, conditions) {
   if (!state.version) {
     return { level: 'unknown', title: t('Asking the server …'), facts: [] };
   }
-  if (!state.serving) {
+  if (!isActive(state)) {
     return { level: 'critical', title: state.read_only ? t('Serving reads only') : t('Not serving'), facts: withoutLeader() };
   }
   const has = (severity) => conditions.some((one) => one.severity === severity);

@@ -84,6 +84,7 @@ export const CHINESE = {
   'runs, but TLS with the stores of this server fails': '正在运行，但无法用本服务器的证书建立 TLS 连接',
   'reply awaited for {time}': '已等待响应 {time}',
   running: '运行中',
+  'leads only (leaderServes=no)': '专职 leader（leaderServes=no）',
   'serves no clients': '不为客户端服务',
   'holds its clients': '保持连接，请求等待中',
   'serves reads only': '只提供读取',
@@ -118,6 +119,7 @@ export const CHINESE = {
   'All of them stayed connected.': '所有客户端都保持连接。',
   'Connections kept: {kept}; closed: {closed}.': '保持 {kept} 个连接，关闭 {closed} 个。',
   'Also away: server {servers}.': '同时离开的还有服务器 {servers}。',
+  'It led after {time}.': '{time}后成为 leader。',
   'It served clients after {time}.': '{time}后开始为客户端服务。',
   'It has not served clients for {time}.': '{time}以来尚未为客户端服务。',
   'Clients of server {server} had to wait for {time}.': '服务器 {server} 的客户端等待了 {time}。',
@@ -213,6 +215,8 @@ export const CHINESE = {
   'The rules for {client} are changed.': '{client} 的规则已更新。',
   'No server lists this client. Check its name.': '各服务器都没有列出此客户端，请核对名称。',
   'The console cannot change rules, unless console.changes=true.': '只有设置 console.changes=true，控制台才能修改规则。',
+  'A leader with leaderServes=no cannot store a rule. Send the request to a follower.':
+    'leaderServes=no 的 leader 无法保存规则。请在 follower 上操作。',
   'Server {server}: {problem}': '服务器 {server}：{problem}',
   'It runs ZooKeeper, which enforces no rules and reports no clients. Migrate it.':
     '运行的是 ZooKeeper，不执行规则，也不报告客户端。请迁移。',

@@ -5,7 +5,7 @@ import { toLine } from '../escapes.js';
 import { t } from '../words.js';
 import { say } from './state.js';
 
-const UNREACHABLE = 'This server has no contact with a quorum. The page Ensemble shows which servers are missing.';
+const UNREACHABLE = 'This server has no contact with a quorum. The page Overview shows which servers are missing.';
 
 const SENTENCES = {
   NO_NODE: '{path} does not exist. Somebody may have deleted it.',

@@ -139,8 +139,10 @@ export const CHINESE = {
   'Znodes imported: {count}.': '已导入 {count} 个 znode。',
 
   // errors
-  'This server has no contact with a quorum. The page Ensemble shows which servers are missing.':
-    '本服务器无法联系到多数派。“集群”页面会显示缺少哪些服务器。',
+  'This leader serves no clients (leaderServes=no). Use the console of a follower to see znodes.':
+    '此 leader 不为客户端服务（leaderServes=no）。请在 follower 的控制台查看 znode。',
+  'This server has no contact with a quorum. The page Overview shows which servers are missing.':
+    '本服务器无法联系到多数派。“概览”页面会显示缺少哪些服务器。',
   '{path} does not exist. Somebody may have deleted it.': '{path} 不存在，可能已被他人删除。',
   'The ACL does not allow this on {path}. Sign in as a user who may do it.':
     'ACL 不允许对 {path} 执行此操作。请以有权限的用户登录。',

@@ -35,6 +35,7 @@ public final class RecentEvents {
         if (before == null
                 || before.state() != now.state()
                 || before.serving() != now.serving()
+                || before.isDedicatedLeader() != now.isDedicatedLeader()
                 || before.readOnly() != now.readOnly()
                 || !Objects.equals(before.leader(), now.leader())) {
             add(
@@ -43,6 +44,7 @@ public final class RecentEvents {
                     new Fields()
                             .with("state", now.state().toString())
                             .with("serving", now.serving())
+                            .with("dedicated_leader", now.isDedicatedLeader())
                             .with("read_only", now.readOnly())
                             .with(
                                     "leader",

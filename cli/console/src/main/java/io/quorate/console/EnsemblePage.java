@@ -6,9 +6,11 @@ import io.quorate.admin.conditions.Condition;
 import io.quorate.admin.conditions.ConditionJson;
 import io.quorate.client.ConnectString;
 import io.quorate.client.ServerAddress;
+import io.quorate.conditions.ConditionQuery;
 import io.quorate.console.PeerReplies.Port;
 import io.quorate.model.ServerId;
 import io.quorate.probe.Hosts;
+import io.quorate.probe.RunningServer;
 import io.quorate.replica.Status;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import java.util.List;
@@ -48,6 +50,7 @@ final class EnsemblePage {
                 .with("state", status.state().toString())
                 .with("phase", status.phase())
                 .with("serving", status.serving())
+                .with("dedicated_leader", status.isDedicatedLeader())
                 .with("read_only", status.readOnly())
                 .with("holding", status.holding())
                 .with("leader", status.leader() == null ? null : status.leader().value())
@@ -94,6 +97,7 @@ final class EnsemblePage {
         return named(peer)
                 .with("role", status.state().toString().toLowerCase(Locale.ROOT))
                 .with("serving", status.serving())
+                .with("dedicated_leader", status.isDedicatedLeader())
                 .with("read_only", status.readOnly())
                 .with("holding", status.holding())
                 .with("zxid", status.zxid().toString())
@@ -122,8 +126,12 @@ final class EnsemblePage {
         if (server.refuses()) {
             return fields.with("role", roleOfUnasked(peer, status)).with("refusal", server.silence());
         }
+        if (reply.contact() == PeerReplies.Contact.REPLIED) {
+            server = identified(server, peer, status);
+        }
         return fields.with("role", server.mode().map(EnsemblePage::role).orElse("looking"))
-                .with("serving", server.isServing() && !server.is("read-only"))
+                .with("serving", server.isServing() && !server.is("read-only") && !server.isDedicatedLeader())
+                .with("dedicated_leader", server.isDedicatedLeader())
                 .with("read_only", server.is("read-only"))
                 .with("version", server.version().orElse(null))
                 .with("zxid", server.zxid().map(Object::toString).orElse(null))
@@ -132,6 +140,17 @@ final class EnsemblePage {
                 .with(
                         "connections",
                         server.connections().isPresent() ? server.connections().getAsLong() - 1 : null);
+    }
+
+    /// With `leaderServes=no`, ZooKeeper does not say that it leads. But this server serves as its learner.
+    static RunningServer identified(RunningServer server, ServerStats.Peer peer, Status status) {
+        return server.isLooking() && !ConditionQuery.wereReported(server) && isWorkingLeader(peer.id(), status)
+                ? server.asDedicatedLeader(Map.of("srvr", "Mode: leader\n"))
+                : server;
+    }
+
+    static boolean isWorkingLeader(long server, Status status) {
+        return status.serving() && new ServerId(server).equals(status.leader());
     }
 
     /// This server knows its leader without asking.

@@ -66,7 +66,9 @@ final class PeerSessions {
 
     private ServerSessions sessionsOf(ServerStats.Peer peer) {
         return peers.contact(peer)
-                .map(found -> ServerSessions.ask(peer.id(), found.problem(), found::ask))
+                .map(found -> found.server().isDedicatedLeader()
+                        ? ServerSessions.of(peer.id(), List.of())
+                        : ServerSessions.ask(peer.id(), found.problem(), found::ask))
                 .orElseGet(() -> ServerSessions.missing(peer.id(), PeerProblem.NO_ADDRESS));
     }
 

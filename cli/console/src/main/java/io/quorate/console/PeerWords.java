@@ -38,7 +38,7 @@ final class PeerWords {
                         ? PeerProblem.TLS_FAILS
                         : server.isLooking() ? PeerProblem.NOT_SERVING : PeerProblem.NO_REPLY;
             }
-            if (!server.isQuorate() && !ConditionQuery.wereReported(server)) {
+            if (!server.isQuorate()) {
                 return PeerProblem.ZOOKEEPER;
             }
             return EARLIER_RELEASES.matcher(server.version().orElse("")).find() ? PeerProblem.EARLIER_RELEASE : null;
@@ -61,14 +61,17 @@ final class PeerWords {
 
     /// Blocks until the server has replied or timed out; empty if its client port is unknown.
     Optional<Contacted> contact(ServerStats.Peer peer) {
-        return Optional.ofNullable(EnsemblePage.address(peer)).or(() -> usualPort(peer)).map(this::contactAt);
+        return Optional.ofNullable(EnsemblePage.address(peer)).or(() -> usualPort(peer)).map(port -> contactAt(port, peer));
     }
 
-    private Contacted contactAt(Port port) {
+    private Contacted contactAt(Port port, ServerStats.Peer peer) {
         Probe probe = port.tls() ? secure.current() : Probe.PLAIN;
         RunningServer server = RunningServer.askBriefly(port.address(), probe, TIMEOUT_MILLIS);
         // A leader with leaderServes=no replies like a server without a leader.
-        return new Contacted(server.isLooking() ? conditions.ask(server, probe) : server, probe);
+        if (server.isLooking()) {
+            server = EnsemblePage.identified(conditions.ask(server, probe), peer, stats.status());
+        }
+        return new Contacted(server, probe);
     }
 
     /// Many configurations name no client ports, and have the same one on all machines.

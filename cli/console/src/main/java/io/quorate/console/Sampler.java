@@ -111,7 +111,7 @@ final class Sampler implements AutoCloseable {
         DiskCondition disk = stats.diskCondition();
         Fields sample = new Fields()
                 .with("uptime_millis", now)
-                .with("serving", status.serving() && !disk.isStalled())
+                .with("serving", status.isActive() && !disk.isStalled())
                 .with("epoch", status.epoch())
                 .with("reads_per_second", read.perSecond())
                 .with("writes_per_second", written.perSecond())
@@ -132,7 +132,7 @@ final class Sampler implements AutoCloseable {
 
     /// The writes of the whole ensemble; null if this server has not followed them all the time.
     private static @Nullable Double txnsPerSecond(Status before, Status now, long millis) {
-        boolean isComparable = before.serving() && now.serving() && before.epoch() == now.epoch();
+        boolean isComparable = before.isActive() && now.isActive() && before.epoch() == now.epoch();
         return isComparable ? TrafficMeter.rate(txnsOfEpoch(now) - txnsOfEpoch(before), millis) : null;
     }
 

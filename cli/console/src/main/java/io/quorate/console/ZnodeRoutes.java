@@ -232,6 +232,12 @@ final class ZnodeRoutes {
 
     private Visitor visitor(WebRequest request) throws HttpErrorException, InterruptedException {
         var status = stats.status();
+        if (status.isDedicatedLeader()) {
+            throw new HttpErrorException(
+                    503,
+                    "DEDICATED_LEADER",
+                    "This leader serves no clients (leaderServes=no). Use the console of a follower to see znodes.");
+        }
         // While the server holds its clients, the visitor's requests wait like theirs.
         if (!status.serving() && !status.readOnly() && !status.holding()) {
             throw new HttpErrorException(

@@ -3,6 +3,7 @@ package io.quorate.load;
 import io.quorate.admin.Fields;
 import io.quorate.admin.LoadReport;
 import io.quorate.client.ServerAddress;
+import io.quorate.conditions.ConditionQuery;
 import io.quorate.probe.FourLetterWord;
 import io.quorate.probe.Hosts;
 import io.quorate.probe.Probe;
@@ -23,6 +24,7 @@ public record ServerLoad(
         @Nullable LoadReport report) {
     private static final int TIMEOUT_MILLIS = 3_000;
     private static final Pattern EARLIER_RELEASES = Pattern.compile("quorate-0\\.[1-3]\\.");
+    private static final ConditionQuery CONDITIONS = new ConditionQuery();
 
     /// Whether a server reports and enforces.
     public enum State {
@@ -31,6 +33,7 @@ public record ServerLoad(
         EARLIER_RELEASE("It runs an earlier release, which enforces no rules and reports no clients. Upgrade it."),
         NOT_WHITELISTED("It enforces the rules. To see its clients, add load to its 4lw.commands.whitelist."),
         NOT_SERVING("It has no leader, and serves no clients."),
+        DEDICATED_LEADER("It leads with leaderServes=no, so it has no clients."),
         TLS_FAILS("TLS with it fails. Check the key store and the trust store."),
         NO_REPLY("It does not reply."),
         NO_ADDRESS("Its line in the configuration names no client port.");
@@ -55,6 +58,9 @@ public record ServerLoad(
     /// a warning.
     public static ServerLoad ask(ServerAddress address, Probe probe) {
         RunningServer server = RunningServer.askBriefly(address, probe, TIMEOUT_MILLIS);
+        if (server.isLooking() && CONDITIONS.ask(server, probe).isDedicatedLeader()) {
+            return missing(address, State.DEDICATED_LEADER);
+        }
         if (!server.isServing()) {
             return missing(
                     address,
@@ -88,6 +94,11 @@ public record ServerLoad(
         return state == State.REPORTS || state == State.NOT_WHITELISTED;
     }
 
+    /// Whether it may have clients that it does not report.
+    public boolean hasProblem() {
+        return report == null && state != State.DEDICATED_LEADER;
+    }
+
     Fields fields() {
         boolean known = enforces() || state == State.ZOOKEEPER || state == State.EARLIER_RELEASE;
         return new Fields()
@@ -95,6 +106,6 @@ public record ServerLoad(
                 .with("address", address)
                 .with("state", state.name().toLowerCase(Locale.ROOT))
                 .with("enforces", known ? Boolean.valueOf(enforces()) : null)
-                .with("problem", report == null ? state.problem() : null);
+                .with("problem", hasProblem() ? state.problem() : null);
     }
 }

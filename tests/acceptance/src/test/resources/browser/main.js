@@ -9,7 +9,7 @@ const fs = require('node:fs/promises');
 const path = require('node:path');
 const { chromium } = require('playwright-core');
 const { visitZnodes } = require('./znodes.js');
-const { overflowing, visitAnHour, visitCharts } = require('./overview.js');
+const { overflowing, visitAnHour, visitCharts, visitDedicatedLeader } = require('./overview.js');
 const { visitFaults } = require('./faults.js');
 
 const [port, token, pictures, ...pids] = process.argv.slice(2);
@@ -97,6 +97,8 @@ async function visitClients(page, picture) {
   await page.getByRole('button', { name: 'New rule for ip:127.0.0.1' }).click();
   await page.getByRole('button', { name: 'Apply' }).click();
   await page.getByRole('cell', { name: 'Dry run of a limit 100/s' }).waitFor();
+  await page.locator('.load tr', { hasText: 'ip:127.0.0.1' }).getByText('dry run of 100/s').waitFor();
+  assert.ok((await page.locator('.load td.subtrees').first().boundingBox()).width >= 300);
 
   await page.getByPlaceholder('Client or IP address').fill('127.0.0.9');
   await page.getByRole('combobox').selectOption('refuse');
@@ -112,6 +114,18 @@ async function visitClients(page, picture) {
   await refusal.waitFor({ state: 'detached' });
 }
 
+/// The client is connected to another server than the console's.
+async function followClient(page, picture) {
+  await page.locator('.load tr', { hasText: 'digest:bob' }).getByTitle('Show the sessions').click();
+  const rows = page.locator('.sessions tbody tr');
+  await rows.getByText('digest:bob', { exact: true }).waitFor();
+  assert.deepEqual(await rows.locator('[data-title=server]').allInnerTexts(), ['2']);
+  assert.equal(await rows.getByRole('button').count(), 0);
+  await picture('sessions-of-client');
+  await page.getByRole('link', { name: 'Show all' }).click();
+  await rows.nth(1).waitFor();
+}
+
 async function visitLatencies(page, picture) {
   await page.getByRole('link', { name: 'Latencies' }).click();
   await page.getByText('get_data', { exact: true }).waitFor();
@@ -123,6 +137,7 @@ async function visitBackups(page, picture) {
   await page.getByRole('link', { name: 'Backups' }).click();
   await page.getByText('snapshot.0', { exact: true }).waitFor();
   await page.getByText('bin/quorate backup DIR --config').waitFor();
+  await page.getByText('No backup is known.').waitFor();
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name: 'Download a snapshot' }).press('Enter'),
@@ -130,6 +145,7 @@ async function visitBackups(page, picture) {
   assert.match(download.suggestedFilename(), /^snapshot\.[0-9a-f]+$/);
   assert.equal((await fs.readFile(await download.path())).subarray(0, 4).toString(), 'ZKSN');
   await page.getByText('Downloaded:').waitFor();
+  await page.getByRole('region', { name: 'Last backup' }).getByText(/ ago$/).waitFor();
   await picture('backups');
   await page.getByRole('button', { name: 'Download a snapshot' }).click();
   await page.getByText('admin.rateLimiterIntervalInMS').waitFor();
@@ -211,9 +227,11 @@ async function visit(page, complaints) {
   await visitEnsemble(page, picture);
   await visitCharts(page);
   await visitAnHour(page);
+  await visitDedicatedLeader(page);
   await visitZnodes(page, url, picture);
   await changeLeader(page, picture);
   await visitClients(page, picture);
+  await followClient(page, picture);
   await visitSessions(page, picture);
   await visitLatencies(page, picture);
   await visitBackups(page, picture);

@@ -18,10 +18,30 @@ async function visitCharts(page) {
   await page.locator('#chart-requests .mark').first().waitFor({ state: 'attached' });
   const status = await page.evaluate(async () => (await fetch('api/samples?after=soon')).status);
   assert.equal(status, 400);
+
+  await page.locator('#chart-requests').getByText('sum of the servers').waitFor();
+  await page.getByLabel('Charts of').selectOption('2');
+  await page.locator('#chart-requests').getByText('reads here').waitFor();
+  assert.equal(await page.evaluate(async () => (await fetch('api/peer-samples?server=9')).status), 404);
+  await checkMerging(page);
+}
+
+/// The first server started ten seconds after the second, which is down by now.
+async function checkMerging(page) {
+  const merged = await page.evaluate(async () => {
+    const samples = (value) => [5000, 10_000, 15_000].map((uptime) => ({
+      uptime_millis: uptime, reads_per_second: value, read_p99_micros: value, free_log_bytes: value, sessions: 5 + value, local_sessions: value,
+    }));
+    const { merge } = await import('./overview/merge.js');
+    return merge([{ origin: 10_300, samples: samples(1) }, { origin: 0, samples: samples(10), problem: 'no_reply' }]).samples;
+  });
+  assert.deepEqual(merged.map((one) => one.reads_per_second), [10, 10, 11, 1, 1]);
+  assert.deepEqual([merged[2].read_p99_micros, merged[2].free_log_bytes, merged[2].sessions], [10, 1, 16]);
 }
 
 /// With the samples of a server that has run for two hours, had an election half an hour ago, and then restarts.
 async function visitAnHour(page) {
+  await page.getByLabel('Charts of').selectOption('1');
   const real = await page.evaluate(async () => (await fetch('api/samples')).json());
   const sample = (uptime, znodes, epoch) => ({ ...real.samples.at(-1), uptime_millis: uptime, znodes, epoch, serving: true });
   let reply = {
@@ -64,6 +84,25 @@ async function visitAnHour(page) {
   assert.equal(await slider.getAttribute('aria-valuemax'), '0');
   await page.unroute('**/api/news*');
   await page.unroute('**/api/samples*');
+  await page.getByLabel('Charts of').selectOption('');
+}
+
+/// With the replies of a leader that has leaderServes=no, and one follower whose reply is late.
+async function visitDedicatedLeader(page) {
+  const real = await page.evaluate(async () => (await fetch('api/ensemble')).json());
+  const dedicated = { serving: false, dedicated_leader: true, conditions: [] };
+  const follower = { role: 'following', serving: true, conditions: [], silent_millis: 0, awaited_millis: 0 };
+  const changes = [{ ...dedicated, role: 'leading' }, follower, { ...follower, awaited_millis: 900, zxid: '0x0' }];
+  const servers = real.servers.map((server, i) => ({ ...server, ...changes[i] }));
+  await page.route('**/api/ensemble*', (route) => route.fulfill({ json: { ...real, ...dedicated, leader: 1, in_sync: [1, 2, 3], servers } }));
+  await page.getByText('leads only (leaderServes=no)').waitFor();
+  await page.getByRole('heading', { name: 'All is well' }).waitFor();
+  assert.equal(await page.locator('.ensemble :is(s, .slow, .wrong)').count(), 0);
+  await page.getByRole('link', { name: 'Znodes' }).click();
+  await page.getByText('Use the console of a follower').waitFor();
+  await page.unroute('**/api/ensemble*');
+  await page.getByRole('link', { name: 'Overview' }).click();
+  await page.getByText('up to date').nth(2).waitFor();
 }
 
 /// The titles and values that do not fit into their boxes, and so are printed over others.
@@ -72,4 +111,4 @@ const overflowing = (page) => page.evaluate(() =>
     .filter((box) => box.scrollHeight > box.clientHeight + 3 || box.scrollWidth > box.clientWidth + 3)
     .map((box) => box.dataset.title ?? box.textContent));
 
-module.exports = { overflowing, visitAnHour, visitCharts };
+module.exports = { overflowing, visitAnHour, visitCharts, visitDedicatedLeader };

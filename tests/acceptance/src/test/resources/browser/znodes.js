@@ -80,6 +80,13 @@ async function visitZnodes(page, url, picture) {
   await see('/app/typo does not exist.');
   assert.equal(await button('Delete …').count(), 0);
 
+  // Nothing that fails on an ephemeral znode is offered.
+  for (const path of ['/app/here', '/app/here/a/b']) {
+    await open(path);
+    await see('An ephemeral znode cannot have children.');
+    assert.doesNotMatch(await page.locator('article').innerText(), /New child|Import|Export|Copy|Move|Create it/);
+  }
+
   // Create a znode with its parents, move it, and confirm a recursive delete.
   await open('/app');
   await button('New child').click();
@@ -153,6 +160,26 @@ async function visitZnodes(page, url, picture) {
   const saved = await send('GET', 'znode', { path: odd });
   assert.deepEqual([saved.text, saved.acl], ['c\u202ed <U+202E>!', [acl[0], `${acl[1]}w`]]);
   await somebodyElse('DELETE', odd);
+
+  // Percent-encoded names are shown and found decoded, and changed by their stored names.
+  const provider = 'dubbo://10.0.0.7:20880/Greeter?side=provider';
+  const stored = `/providers/${encodeURIComponent(provider)}`;
+  for (const path of ['/providers', stored, '/providers/100%', '/providers/%FF', '/providers/%3Cb%3E%00%09%0A%E2%80%AE']) {
+    await somebodyElse('POST', path, '');
+  }
+  await page.goto(`${url}/console/#/Znodes?${new URLSearchParams({ path: stored })}`);
+  for (const name of [provider, '100%', '%FF', '<b><U+0000><U+0009><U+000A><U+202E>']) {
+    await item(name).getByText(name, { exact: true }).waitFor();
+  }
+  await page.locator('.stored').getByText(stored).waitFor();
+  await picture('znodes-decoded');
+  await page.getByRole('searchbox').fill('7:20880/greeter');
+  await item('100%').waitFor({ state: 'detached' });
+  await item(provider).waitFor();
+  await data.fill('10.0.0.7');
+  await button('Save').click();
+  await see('Saved.');
+  assert.equal((await send('GET', 'znode', { path: stored })).text, '10.0.0.7');
 
   // Another visitor deletes the open znode.
   await open('/app/imported/a b/"c"');

@@ -82,6 +82,9 @@ export const CHINESE = {
   'this server runs for {time}': '本服务器已运行 {time}',
   'no reply for {time}': '已有 {time} 没有响应',
   'runs, but TLS with the stores of this server fails': '正在运行，但无法用本服务器的证书建立 TLS 连接',
+  'reply awaited for {time}': '已等待响应 {time}',
+  running: '运行中',
+  'leads only (leaderServes=no)': '专职 leader（leaderServes=no）',
   'serves no clients': '不为客户端服务',
   'holds its clients': '保持连接，请求等待中',
   'serves reads only': '只提供读取',
@@ -116,12 +119,26 @@ export const CHINESE = {
   'All of them stayed connected.': '所有客户端都保持连接。',
   'Connections kept: {kept}; closed: {closed}.': '保持 {kept} 个连接，关闭 {closed} 个。',
   'Also away: server {servers}.': '同时离开的还有服务器 {servers}。',
+  'It led after {time}.': '{time}后成为 leader。',
   'It served clients after {time}.': '{time}后开始为客户端服务。',
   'It has not served clients for {time}.': '{time}以来尚未为客户端服务。',
   'Clients of server {server} had to wait for {time}.': '服务器 {server} 的客户端等待了 {time}。',
   'Clients of server {server} have been waiting for {time}.': '服务器 {server} 的客户端已等待 {time}。',
   'Server {server} went away.': '服务器 {server} 已离开。',
   'Server {server} is back.': '服务器 {server} 已恢复。',
+
+  // What other servers do not report.
+  'The reply is still awaited.': '仍在等待响应。',
+  'An earlier release does not report them. Upgrade it.': '旧版本不提供这些数据，请升级。',
+  'Add the client ports to the server.N lines of the configuration.': '请在配置的 server.N 行中写明客户端端口。',
+  'A server records them only if its console is enabled.': '只有启用了控制台的服务器才会采样。',
+  'There is no reply.': '对方没有响应。',
+  'A server without a leader does not report them.': '没有 leader 的服务器不提供这些数据。',
+  'Add {word} to 4lw.commands.whitelist there, and run quorate reload.':
+    '请把 {word} 加入其 4lw.commands.whitelist，再运行 quorate reload。',
+  'TLS fails. Check the key store and the trust store.': 'TLS 连接失败，请检查密钥库和信任库。',
+  'There are too many. The console of each server lists all of its own.': '数量过多，请到各服务器自己的控制台查看。',
+  'ZooKeeper does not report them. Migrate it.': 'ZooKeeper 不提供这些数据，请迁移。',
 
   // Sessions.
   session: '会话',
@@ -131,17 +148,27 @@ export const CHINESE = {
   ephemerals: '临时节点',
   watches: 'watch',
   Search: '搜索',
-  'Session, client address or path': '会话、客户端地址或路径',
+  'Session, client address, login or path': '会话、客户端地址、登录身份或路径',
   'Sort by': '排序',
   'since {time}': '自 {time}',
   'and {count} more': '还有 {count} 个',
-  'not connected here; opened at server {server}': '未连接到本服务器；在服务器 {server} 上建立',
+  'no connection known; opened at server {server}': '未发现连接；在服务器 {server} 上建立',
   'Close session {id}': '关闭会话 {id}',
   'Close session {id} of {client}? Its ephemeral znodes ({count}) are deleted, and the client has to open a new session.':
     '关闭 {client} 的会话 {id}？它的临时节点（{count} 个）将被删除，客户端必须建立新会话。',
   'Session {id} is closed.': '会话 {id} 已关闭。',
-  '{total} sessions in the ensemble, {connected} of them connected to this server.':
-    '集群中有 {total} 个会话，其中 {connected} 个连接到本服务器。',
+  '{total} sessions in the ensemble': '集群中有 {total} 个会话',
+  '{count} on server {server}': '服务器 {server} 上 {count} 个',
+  logins: '登录身份',
+  Only: '仅显示',
+  'Show all': '显示全部',
+  'Show the sessions': '查看会话',
+  'Connections of {servers} are missing.': '缺少{servers} 的连接信息。',
+  'Logins and watches of {servers} are missing.': '缺少{servers} 的登录身份和 watch。',
+  'ZooKeeper reports them with cons in 4lw.commands.whitelist, which shows session ids to every client.':
+    'ZooKeeper 需要在 4lw.commands.whitelist 中加入 cons，但这会向所有客户端暴露会话 ID。',
+  'To close a session, or to see its watched paths or a missing id, use the console of its server.':
+    '要关闭会话，或查看它的 watch 路径和未显示的 ID，请使用它所在服务器的控制台。',
   'The first {shown} of {found} are shown. Search for others.': '显示 {found} 个中的前 {shown} 个，其他的请搜索。',
   'Nothing found.': '没有找到。',
   'No clients are connected.': '没有客户端连接。',
@@ -152,6 +179,9 @@ export const CHINESE = {
   'All servers together; rates are per second. CPU is an estimate, in percent of one core.':
     '所有服务器合计，速率按每秒计。CPU 为估算值，以单核的百分比表示。',
   'all others': '其余客户端',
+  'dry run of {rate}/s': '试运行 {rate}/秒',
+  'limited to {rate}/s': '已限流 {rate}/秒',
+  refused: '已拒绝',
   connects: '新建连接',
   'in / out': '流入 / 流出',
   sessions: '会话',
@@ -185,6 +215,8 @@ export const CHINESE = {
   'The rules for {client} are changed.': '{client} 的规则已更新。',
   'No server lists this client. Check its name.': '各服务器都没有列出此客户端，请核对名称。',
   'The console cannot change rules, unless console.changes=true.': '只有设置 console.changes=true，控制台才能修改规则。',
+  'A leader with leaderServes=no cannot store a rule. Send the request to a follower.':
+    'leaderServes=no 的 leader 无法保存规则。请在 follower 上操作。',
   'Server {server}: {problem}': '服务器 {server}：{problem}',
   'It runs ZooKeeper, which enforces no rules and reports no clients. Migrate it.':
     '运行的是 ZooKeeper，不执行规则，也不报告客户端。请迁移。',
@@ -234,6 +266,12 @@ export const CHINESE = {
   'watch a znode': '设置 watch',
 
   // Backups.
+  'Last backup': '上次备份',
+  '{time}, {age} ago': '{time}（{age}前）',
+  'No backup is known. Only quorate backup and downloaded snapshots count.':
+    '没有备份记录。只有 quorate backup 和下载快照会被记录。',
+  'An observer does not know the time of the last backup. Use the console of a voting server.':
+    'observer 不记录上次备份的时间。请使用投票服务器的控制台。',
   'Full copy': '完整副本',
   'Download a snapshot': '下载快照',
   'One file with all committed data. Any server can restore it.': '一个文件，包含所有已提交的数据，任何服务器都可以用它恢复。',

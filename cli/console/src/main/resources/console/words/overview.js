@@ -16,6 +16,7 @@ export const OVERVIEW = {
   '{working} of {all} voting servers are in sync, so {spare} may fail.': '{all} 台投票服务器中有 {working} 台已同步，可容忍 {spare} 台故障。',
   '{working} of {all} voting servers are in sync, and none of them may fail.': '{all} 台投票服务器中有 {working} 台已同步，无法再容忍故障。',
   'No reply from {servers}.': '{servers} 没有响应。',
+  'Slow to reply: {servers}.': '{servers} 响应缓慢。',
   'Not serving: {servers}.': '{servers} 未提供服务。',
   'The data differ on {servers}.': '{servers} 的数据不一致。',
   'The conditions of {servers} cannot be read from here.': '无法从这里获取{servers} 的状况。',
@@ -30,9 +31,17 @@ export const OVERVIEW = {
   'What to do:': '处理方法：',
 
   // The charts.
-  'The last hour on this server': '本服务器最近一小时',
+  'The last hour': '最近一小时',
   'Waiting for the first sample.': '正在等待第一次采样。',
-  'since its start at {time}': '自 {time} 启动以来',
+  'since the start at {time}': '自 {time} 启动以来',
+  'Charts of': '图表范围',
+  'all servers': '所有服务器',
+  'sum of the servers': '各服务器合计',
+  'fullest server': '占用最高的服务器',
+  '99th percentile, slowest server': 'P99，最慢的服务器',
+  'Samples of {servers} are missing.': '缺少{servers} 的采样。',
+  'The samples of server {server} begin with its start at {time}.':
+    '服务器 {server} 于 {time} 启动，此前没有它的采样。',
   Period: '时间范围',
   election: '选举',
   'not serving': '未提供服务',

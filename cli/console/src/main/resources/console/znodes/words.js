@@ -135,11 +135,14 @@ export const CHINESE = {
   'import them to': '导入到',
   'overwrite znodes that exist': '覆盖已有的 znode',
   Import: '导入',
+  'Stored as': '原始路径',
   'Znodes imported: {count}.': '已导入 {count} 个 znode。',
 
   // errors
-  'This server has no contact with a quorum. The page Ensemble shows which servers are missing.':
-    '本服务器无法联系到多数派。“集群”页面会显示缺少哪些服务器。',
+  'This leader serves no clients (leaderServes=no). Use the console of a follower to see znodes.':
+    '此 leader 不为客户端服务（leaderServes=no）。请在 follower 的控制台查看 znode。',
+  'This server has no contact with a quorum. The page Overview shows which servers are missing.':
+    '本服务器无法联系到多数派。“概览”页面会显示缺少哪些服务器。',
   '{path} does not exist. Somebody may have deleted it.': '{path} 不存在，可能已被他人删除。',
   'The ACL does not allow this on {path}. Sign in as a user who may do it.':
     'ACL 不允许对 {path} 执行此操作。请以有权限的用户登录。',
@@ -147,6 +150,7 @@ export const CHINESE = {
   'Not done: somebody else has changed {path} meanwhile.': '未执行：{path} 已被他人修改。',
   '{path} exists already. Choose another name.': '{path} 已存在。请换一个名称。',
   '{path} has children now. Delete it again to see how many.': '{path} 现在有子节点。请再次删除以查看数量。',
+  'An ephemeral znode cannot have children.': '临时节点不能有子节点。',
   'The parent of {path} is ephemeral and cannot have children.': '{path} 的父节点是临时节点，不能有子节点。',
   'The server rejects this ACL. Each entry needs a scheme that the server knows and a valid id.':
     '服务器拒绝此 ACL。每一项都需要服务器支持的方案和有效的标识。',

@@ -15,7 +15,6 @@ import io.quorate.transport.web.WebRequest;
 import io.quorate.transport.web.WebResponse;
 import java.io.IOException;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Serves the console: its files, and below `api/` the data that they request.
@@ -26,24 +25,28 @@ final class Console implements ConsolePages {
     private final RecentEvents events;
     private final EnsemblePage ensemble;
     private final Sampler samples;
+    private final PeerSamples peerSamples;
     private final VisitorSessions visitors;
     private final ZnodeRoutes znodes;
     private final SessionsPage sessions;
     private final ClientsPage clients;
     private final PasswordCheck signIn;
     private final LeaderChange leader;
-    private final Supplier<ServerConfig> inEffect;
+    private final LiveServerStats stats;
 
     Console(LiveServerStats stats, RuleStore rules) {
-        this.inEffect = stats::config;
+        this.stats = stats;
         ServerConfig config = stats.config();
         this.events = stats.recentEvents();
-        this.ensemble = new EnsemblePage(stats, config);
+        PeerProbe secure = new PeerProbe(config.clientTls());
+        PeerWords peers = new PeerWords(stats, secure);
+        this.ensemble = new EnsemblePage(stats, secure);
+        this.peerSamples = new PeerSamples(peers);
         this.visitors = new VisitorSessions(stats, config);
         this.znodes = new ZnodeRoutes(stats, visitors, config);
-        this.sessions = new SessionsPage(stats);
+        this.sessions = new SessionsPage(stats, new PeerSessions(peers));
         this.signIn = new PasswordCheck(stats, config.auth(), visitors);
-        this.clients = new ClientsPage(stats, visitors, rules, new PeerProbe(config.clientTls()));
+        this.clients = new ClientsPage(stats, visitors, rules, secure);
         this.leader = new LeaderChange(stats, visitors);
         this.samples = new Sampler(stats);
         samples.start();
@@ -69,6 +72,9 @@ final class Console implements ConsolePages {
             check(route, request);
             if (route.equals("export") && request.method().equals("GET")) {
                 return znodes.export(request);
+            }
+            if (route.equals("peer-samples")) {
+                return WebResponse.text(200, "application/json", peerSamples.answer(request));
             }
             return json(200, answer(route, request));
         } catch (HttpErrorException e) {
@@ -102,7 +108,7 @@ final class Console implements ConsolePages {
     }
 
     private void check(String route, WebRequest request) throws HttpErrorException {
-        ServerConfig config = inEffect.get();
+        ServerConfig config = stats.config();
         String asked = request.header("host");
         if (asked == null || !HostHeader.isOwn(asked, config.admin().host())) {
             throw new HttpErrorException(421, "This server answers by its address, and not to the name " + asked + ".");
@@ -133,7 +139,7 @@ final class Console implements ConsolePages {
             case "sessions" -> sessions.answer(request);
             case "clients" -> clients.answer(request);
             case "visitor" -> signIn.check(request);
-            case "backups" -> new BackupPage(inEffect.get()).fields();
+            case "backups" -> new BackupPage(stats.config(), stats.lastBackupMillis()).fields();
             default -> znodes.answer(name, request);
         };
     }

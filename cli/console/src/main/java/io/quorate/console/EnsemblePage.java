@@ -6,11 +6,12 @@ import io.quorate.admin.conditions.Condition;
 import io.quorate.admin.conditions.ConditionJson;
 import io.quorate.client.ConnectString;
 import io.quorate.client.ServerAddress;
+import io.quorate.conditions.ConditionQuery;
 import io.quorate.console.PeerReplies.Port;
 import io.quorate.model.ServerId;
 import io.quorate.probe.Hosts;
+import io.quorate.probe.RunningServer;
 import io.quorate.replica.Status;
-import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import java.util.List;
 import java.util.Locale;
@@ -23,9 +24,9 @@ final class EnsemblePage {
     private final LiveServerStats stats;
     private final PeerReplies replies;
 
-    EnsemblePage(LiveServerStats stats, ServerConfig config) {
+    EnsemblePage(LiveServerStats stats, PeerProbe secure) {
         this.stats = stats;
-        this.replies = new PeerReplies(new PeerProbe(config.clientTls()));
+        this.replies = new PeerReplies(secure);
     }
 
     /// This server's own status, and the last replies of the others if the configuration contains their client
@@ -49,6 +50,7 @@ final class EnsemblePage {
                 .with("state", status.state().toString())
                 .with("phase", status.phase())
                 .with("serving", status.serving())
+                .with("dedicated_leader", status.isDedicatedLeader())
                 .with("read_only", status.readOnly())
                 .with("holding", status.holding())
                 .with("leader", status.leader() == null ? null : status.leader().value())
@@ -95,6 +97,7 @@ final class EnsemblePage {
         return named(peer)
                 .with("role", status.state().toString().toLowerCase(Locale.ROOT))
                 .with("serving", status.serving())
+                .with("dedicated_leader", status.isDedicatedLeader())
                 .with("read_only", status.readOnly())
                 .with("holding", status.holding())
                 .with("zxid", status.zxid().toString())
@@ -107,20 +110,28 @@ final class EnsemblePage {
         if (reply == null) {
             return fields.with("role", roleOfUnasked(peer, status));
         }
-        fields.with("silent_millis", reply.silentMillis())
-                .with("silence", reply.silentMillis() == 0 ? "" : "no answer");
+        boolean down = reply.isDown(status.inSync().contains(new ServerId(peer.id())));
+        fields.with("silent_millis", down ? reply.unansweredMillis() : 0)
+                .with("silence", down ? "no answer" : "")
+                .with("awaited_millis", down ? 0 : reply.unansweredMillis());
         if (reply.conditions() != null) {
             fields.with("conditions", translatable(reply.conditions()));
         }
         var server = reply.server();
         if (server == null) {
-            return fields.with("serving", false).with("connections", 0);
+            return down
+                    ? fields.with("serving", false).with("connections", 0)
+                    : fields.with("role", roleOfUnasked(peer, status));
         }
         if (server.refuses()) {
             return fields.with("role", roleOfUnasked(peer, status)).with("refusal", server.silence());
         }
+        if (reply.contact() == PeerReplies.Contact.REPLIED) {
+            server = identified(server, peer, status);
+        }
         return fields.with("role", server.mode().map(EnsemblePage::role).orElse("looking"))
-                .with("serving", server.isServing() && !server.is("read-only"))
+                .with("serving", server.isServing() && !server.is("read-only") && !server.isDedicatedLeader())
+                .with("dedicated_leader", server.isDedicatedLeader())
                 .with("read_only", server.is("read-only"))
                 .with("version", server.version().orElse(null))
                 .with("zxid", server.zxid().map(Object::toString).orElse(null))
@@ -129,6 +140,17 @@ final class EnsemblePage {
                 .with(
                         "connections",
                         server.connections().isPresent() ? server.connections().getAsLong() - 1 : null);
+    }
+
+    /// With `leaderServes=no`, ZooKeeper does not say that it leads. But this server serves as its learner.
+    static RunningServer identified(RunningServer server, ServerStats.Peer peer, Status status) {
+        return server.isLooking() && !ConditionQuery.wereReported(server) && isWorkingLeader(peer.id(), status)
+                ? server.asDedicatedLeader(Map.of("srvr", "Mode: leader\n"))
+                : server;
+    }
+
+    static boolean isWorkingLeader(long server, Status status) {
+        return status.serving() && new ServerId(server).equals(status.leader());
     }
 
     /// This server knows its leader without asking.

@@ -47,13 +47,18 @@ final class Sampler implements AutoCloseable {
     }
 
     void start() {
+        stats.setSamples(this::after);
         thread.start();
     }
 
     /// With the parameter `after`, an uptime in milliseconds, only the later samples.
     Fields answer(WebRequest request) throws HttpErrorException {
-        List<Fields> wanted =
-                samples.after(Numbers.parseLong("after", request.parameters().getOrDefault("after", "-1")));
+        return after(Numbers.parseLong("after", request.parameters().getOrDefault("after", "-1")));
+    }
+
+    /// Also the reply to the word `hour`.
+    Fields after(long uptimeMillis) {
+        List<Fields> wanted = samples.after(uptimeMillis);
         DiskSpace log = stats.diskCondition().logSpace();
         DiskSpace snapshots = stats.diskCondition().dataSpace();
         return new Fields()
@@ -106,7 +111,7 @@ final class Sampler implements AutoCloseable {
         DiskCondition disk = stats.diskCondition();
         Fields sample = new Fields()
                 .with("uptime_millis", now)
-                .with("serving", status.serving() && !disk.isStalled())
+                .with("serving", status.isActive() && !disk.isStalled())
                 .with("epoch", status.epoch())
                 .with("reads_per_second", read.perSecond())
                 .with("writes_per_second", written.perSecond())
@@ -116,6 +121,7 @@ final class Sampler implements AutoCloseable {
                 .with("znodes", counts.znodes())
                 .with("ephemerals", counts.ephemerals())
                 .with("sessions", counts.sessions() + counts.localSessions())
+                .with("local_sessions", counts.localSessions())
                 .with("connections", counts.connections())
                 // Including garbage.
                 .with("heap_bytes", jvm.totalMemory() - jvm.freeMemory())
@@ -126,7 +132,7 @@ final class Sampler implements AutoCloseable {
 
     /// The writes of the whole ensemble; null if this server has not followed them all the time.
     private static @Nullable Double txnsPerSecond(Status before, Status now, long millis) {
-        boolean isComparable = before.serving() && now.serving() && before.epoch() == now.epoch();
+        boolean isComparable = before.isActive() && now.isActive() && before.epoch() == now.epoch();
         return isComparable ? TrafficMeter.rate(txnsOfEpoch(now) - txnsOfEpoch(before), millis) : null;
     }
 

@@ -149,7 +149,7 @@ public final class ClientsCommand extends Subcommand {
                 out().flush();
             }
             load.servers().stream()
-                    .filter(server -> server.report() == null)
+                    .filter(ServerLoad::hasProblem)
                     .map(ClientsText::problem)
                     .forEach(this::warn);
         }
@@ -158,7 +158,7 @@ public final class ClientsCommand extends Subcommand {
 
     private int apply(RuleChange change, EnsembleLoad load, LoadSurvey survey) {
         load.servers().stream()
-                .filter(server -> !server.enforces())
+                .filter(server -> server.hasProblem() && !server.enforces())
                 .map(ClientsText::problem)
                 .forEach(this::warn);
         List<ServerLoad> able =
@@ -177,7 +177,7 @@ public final class ClientsCommand extends Subcommand {
         }
         admin.changeRule(parameters());
         say(ClientsText.done(change));
-        if (able.size() < load.servers().size()) {
+        if (load.servers().stream().anyMatch(server -> server.hasProblem() && !server.enforces())) {
             warn("The change applies to every server with Quorate 0.4.0 or later, also if it could not be asked.");
         }
         return 0;

@@ -50,9 +50,9 @@ final class ConfigTexts {
                 metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider
                 metricsProvider.httpPort=%d
                 admin.serverPort=%d
-                # For the commands of quorate. Every client can send these words, and sees addresses and busy paths.
+                # For the commands of quorate. Every client can send these words, and sees addresses, logins and busy paths.
                 # cons, dump and wchc add details to top, but list session ids, with which a client can take over a session.
-                4lw.commands.whitelist=srvr,mntr,conf,envi,hash,ruok,isro,stat,hotp,load,sess
+                4lw.commands.whitelist=srvr,mntr,conf,envi,hash,ruok,isro,stat,hotp,load,sess,conn,hour
                 %s""".formatted(
                         self.id(),
                         self.name(),

@@ -170,7 +170,7 @@ record EnsembleFiles(Path directory) {
         lines.add("dataDir=" + escaped(server.data()));
         lines.add("clientPort=" + server.clientPort());
         lines.add("clientPortAddress=" + LocalServer.HOST);
-        lines.add("4lw.commands.whitelist=srvr,mntr,stat,ruok,conf,envi,isro,hash,hotp,load,cons,dump,wchc");
+        lines.add("4lw.commands.whitelist=srvr,mntr,stat,ruok,conf,envi,isro,hash,hotp,load,conn,hour,cons,dump,wchc");
         lines.add("admin.serverPort=" + server.adminPort());
         lines.add(CHANGES);
         lines.addAll(ensemble.memberLines());

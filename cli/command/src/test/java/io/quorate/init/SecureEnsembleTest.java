@@ -188,7 +188,7 @@ final class SecureEnsembleTest {
 
         Probe probe = ClientConfiguration.read(file("clients/app/client.properties"), Map.of())
                 .probe();
-        for (String word : List.of("stat", "hotp", "cons", "dump", "wchc", "wchp", "sess" + "\0".repeat(8))) {
+        for (String word : List.of("stat", "hotp", "conn", "cons", "dump", "wchc", "wchp", "sess" + "\0".repeat(8))) {
             assertThat(probe.ask(ServerAddress.parse(address()), word, 60_000)).doesNotContain(session);
         }
     }

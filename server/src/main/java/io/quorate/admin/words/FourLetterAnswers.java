@@ -1,5 +1,6 @@
 package io.quorate.admin.words;
 
+import io.quorate.admin.ConnectedSession;
 import io.quorate.admin.Fields;
 import io.quorate.admin.HotPathList;
 import io.quorate.admin.Json;
@@ -29,7 +30,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Answers the four-letter words: ZooKeeper's, `hotp`, `load` and `cond`.
+/// Answers the four-letter words: ZooKeeper's, `cond`, `conn`, `hotp`, `hour` and `load`.
 ///
 /// Only whitelisted words are executed; `srvr` and `cond` are always allowed. While the server is not serving clients,
 /// most words get ZooKeeper's "not currently serving requests" line.
@@ -44,9 +45,13 @@ public final class FourLetterAnswers implements FourLetterWords {
     /// Its argument is a session id. Unlike `cons`, it reveals no other id: a session's password follows from its id.
     private static final String SESSION = "sess";
 
+    /// Its argument is an uptime in milliseconds.
+    private static final String LAST_HOUR = "hour";
+
     public static final Set<String> KNOWN = Set.of(
             ConditionJson.WORD,
             "conf",
+            ConnectedSession.WORD,
             "cons",
             "crst",
             "dirs",
@@ -55,6 +60,7 @@ public final class FourLetterAnswers implements FourLetterWords {
             "gtmk",
             "hash",
             "hotp",
+            LAST_HOUR,
             "isro",
             LoadReport.WORD,
             "mntr",
@@ -70,7 +76,7 @@ public final class FourLetterAnswers implements FourLetterWords {
             "wchs");
 
     private static final Set<String> ANSWERED_ALWAYS =
-            Set.of(ConditionJson.WORD, "ruok", "envi", "gtmk", SET_TRACE_MASK, "isro", FourLetters.TELNET_CLOSE);
+            Set.of(ConditionJson.WORD, "ruok", "envi", "gtmk", LAST_HOUR, SET_TRACE_MASK, "isro", FourLetters.TELNET_CLOSE);
 
     /// What the tools need to know of a dedicated leader; see {@link ConditionJson#DEDICATED_LEADER}.
 private static final List<String> LEADER_WORDS = List.of("srvr", "conf", "mntr", "hash");
@@ -100,7 +106,7 @@ private volatile Set<String> allowed;
 
     @Override
     public @Nullable String answer(String command, Connections connections) {
-        String word = command.startsWith(SET_TRACE_MASK + " ") || command.startsWith(SESSION + " ")
+        String word = Stream.of(SET_TRACE_MASK, SESSION, LAST_HOUR).anyMatch(one -> command.startsWith(one + " "))
                 ? command.substring(0, 4)
                 : command;
         if (!KNOWN.contains(word)) {
@@ -139,6 +145,11 @@ return switch (word) {
                         + "\n";
             case "cons" -> lines(connections.rows(), ConnectionLine::full) + "\n";
             case SESSION -> connectionOf(command, connections);
+            case ConnectedSession.WORD -> ConnectedSession.reply(stats.connectedSessions(), isListed("cons"));
+            case LAST_HOUR -> {
+                long after = command.equals(word) ? -1 : Long.parseLong(command.substring(word.length() + 1));
+                yield Json.line(stats.samplesAfter(after)) + "\n";
+            }
             case "wchs" -> watches();
             case "hash" -> digests(status);
             case "hotp" -> HotPathList.text(stats);

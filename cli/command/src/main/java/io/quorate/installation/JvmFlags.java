@@ -34,15 +34,17 @@ public record JvmFlags(List<Path> sources, List<String> words) {
 
     static JvmFlags beside(Path zooCfg) throws IOException {
         List<Path> sources = new ArrayList<>();
-        List<String> words = new ArrayList<>();
+        StringBuilder text = new StringBuilder();
         for (String name : List.of("zookeeper-env.sh", "java.env")) {
             Path file = zooCfg.resolveSibling(name);
             if (Files.isReadable(file)) {
                 sources.add(file);
-                // Join continued lines.
-                read(Files.readString(file, StandardCharsets.ISO_8859_1).replace("\\\n", " "), words);
+                text.append(Files.readString(file, StandardCharsets.ISO_8859_1)).append("\n\n");
             }
         }
+        List<String> words = new ArrayList<>();
+        // Join continued lines.
+        read(text.toString().replace("\\\n", " "), words);
         return new JvmFlags(sources, words);
     }
 
@@ -59,14 +61,15 @@ public record JvmFlags(List<Path> sources, List<String> words) {
 
     private static void read(String text, List<String> words) {
         Matcher matcher = ASSIGNMENT.matcher(text);
+        String heap = "";
         while (matcher.find()) {
             String value = matcher.group(2);
             if (value.startsWith("\"") || value.startsWith("'")) {
                 value = value.substring(1, value.length() - 1);
             }
             if (matcher.group(1).equals("ZK_SERVER_HEAP")) {
-                // Flags come later on the command line, and take precedence.
-                words.addFirst(value.endsWith("%") ? SHARE + value.replace("%", "") : "-Xmx" + value + "m");
+                // The last assignment counts, as in the shell.
+                heap = value;
                 continue;
             }
             for (String word : value.strip().split("\\s+", -1)) {
@@ -74,6 +77,10 @@ public record JvmFlags(List<Path> sources, List<String> words) {
                     words.add(word);
                 }
             }
+        }
+        if (!heap.isEmpty()) {
+            // Flags come later on the command line, and take precedence.
+            words.addFirst(heap.endsWith("%") ? SHARE + heap.replace("%", "") : "-Xmx" + heap + "m");
         }
     }
 
@@ -92,8 +99,10 @@ public record JvmFlags(List<Path> sources, List<String> words) {
     /// The maximum heap size in bytes, if the flags set one.
     public OptionalLong heapBytes() {
         OptionalLong heap = OptionalLong.empty();
+        // The JVM ignores a percentage if there is a size.
+        boolean hasSize = words.stream().anyMatch(SIZE.asMatchPredicate());
         for (String word : words) {
-            if (word.matches(SHARE + "\\d{1,3}(\\.\\d+)?")) {
+            if (!hasSize && word.matches(SHARE + "\\d{1,3}(\\.\\d+)?")) {
                 double share = Double.parseDouble(word.substring(SHARE.length())) / 100;
                 heap = OptionalLong.of((long) (share * machineBytes()));
             }

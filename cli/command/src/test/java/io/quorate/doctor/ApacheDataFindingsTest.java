@@ -197,6 +197,6 @@ final class ApacheDataFindingsTest {
         epochs(1);
         assertThat(found())
                 .satisfiesExactly(like("WARNING version-2: It holds 22 snapshots, which take *with their logs,"
-                        + " and autopurge is off: one day the disk is full."));
+                        + " and autopurge is off."));
     }
 }

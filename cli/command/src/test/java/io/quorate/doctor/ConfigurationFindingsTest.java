@@ -244,7 +244,7 @@ final class ConfigurationFindingsTest {
         Files.writeString(env, "ZK_SERVER_HEAP=90%\n");
         assertThat(run(file))
                 .satisfiesExactly(
-                        like("WARNING java.env: The heap may grow to *which leaves little for the files' cache*"));
+                        like("WARNING java.env: The heap may grow to *which leaves little for the page cache*"));
         Files.writeString(env, "SERVER_JVMFLAGS=-Xmx90000g\n");
         assertThat(run(file))
                 .satisfiesExactly(like("ERROR java.env: The heap may grow to 90000 GB, and this machine has *"));

@@ -146,7 +146,7 @@ final class DataFindingsTest {
         server.txns(1, 1, 5);
         Path _ = Files.write(server.file("log.100000006"), new byte[] {'Z', 'K', 'L', 'G', 0, 0, 0});
         found().containsExactly("WARNING log.100000006: It has 7 bytes and not even a header: a server stopped while it"
-                + " began it. Apache's servers do not start with it.");
+                + " began it. ZooKeeper does not start with it.");
         repair();
         found().isEmpty();
     }
@@ -163,8 +163,7 @@ final class DataFindingsTest {
     void aLogWithoutItsSnapshotIsAnError() throws Exception {
         server.txns(1, 1, 5);
         Files.delete(server.file("snapshot.0"));
-        found().contains("ERROR version-2: There is a log and no snapshot, so nobody knows whether the log is all there"
-                + " was.");
+        found().contains("ERROR version-2: There is a log and no snapshot, so the data may be incomplete.");
     }
 
     @Test
@@ -270,8 +269,8 @@ final class DataFindingsTest {
     void aPromiseThatIsMissingIsNotMadeUp() throws Exception {
         server.txns(2, 1, 5);
         Files.delete(server.file("acceptedEpoch"));
-        found().contains("ERROR acceptedEpoch: It is missing, and currentEpoch is there: what this server has promised"
-                + " is not known any more.");
+        found().contains("ERROR acceptedEpoch: It is missing, and currentEpoch exists: the epoch that this server"
+                + " has accepted is unknown.");
         repair();
         assertThat(server.file("acceptedEpoch")).doesNotExist();
     }
@@ -280,7 +279,7 @@ final class DataFindingsTest {
     void aHistoryBeyondThePromiseDoesNotBelongHere() throws Exception {
         server.txns(3, 1, 5).epochs("2", "2");
         found().contains("ERROR acceptedEpoch: It says 2, and the history reaches 0x300000005 in epoch 3, which this"
-                + " server has never promised: these files do not belong together.");
+                + " server has never accepted: these files do not belong together.");
     }
 
     @Test

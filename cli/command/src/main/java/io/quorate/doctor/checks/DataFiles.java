@@ -6,6 +6,7 @@ import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.inspection.Inspection;
 import io.quorate.storage.inspection.NumberSummary;
 import io.quorate.storage.log.LogSummary;
+import io.quorate.storage.log.LogTail;
 import io.quorate.storage.snapshot.SnapshotSummary;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,11 +27,6 @@ public record DataFiles(
         List<SnapshotSummary> snapshots,
         NumberSummary acceptedEpoch,
         NumberSummary currentEpoch) {
-
-    /// How a server gets rid of files that cannot be repaired, as a part of a remedy.
-    static final String START_EMPTY = "move " + DataDirectory.VERSION_DIRECTORY + " aside and start this one";
-
-    static final String FROM_PEERS = "While other servers serve, " + START_EMPTY + ": it gets everything from them.";
 
     public static DataFiles read(Path data, Path log, int maxRecordBytes, boolean inUse) throws IOException {
         Path snapshotFolder = data.resolve(DataDirectory.VERSION_DIRECTORY);
@@ -53,6 +49,11 @@ public record DataFiles(
         return snapshots.stream().mapToLong(SnapshotSummary::sizeBytes).sum();
     }
 
+    /// What to do about damage in a file that a start needs.
+    String damageAdvice() {
+        return inUse ? DamageAdvice.KEEP_RUNNING : DamageAdvice.SEE_START;
+    }
+
     /// The newest snapshot that a start could use.
     Optional<SnapshotSummary> newestGood() {
         return snapshots.stream().filter(SnapshotSummary::isUsable).findFirst();
@@ -70,6 +71,11 @@ public record DataFiles(
 
     boolean isNewest(LogSummary log) {
         return log.equals(logs.getLast());
+    }
+
+    /// Whether this file is damaged, and a start needs it.
+    boolean preventsStart(LogSummary log) {
+        return log.tail() == LogTail.DAMAGED && isNeeded(log);
     }
 
     /// Whether a start reads this file: it may contain txns after the newest good snapshot.

@@ -7,6 +7,7 @@ import io.quorate.doctor.findings.Repair;
 import io.quorate.doctor.findings.Severity;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.storage.RealDisk;
+import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.SnapshotInstallation;
 import io.quorate.storage.inspection.Inspection;
 import java.io.IOException;
@@ -41,35 +42,43 @@ public record DirectoryCheck(ConfiguredServer configured, boolean inUse, Finding
         boolean made = configured.setting("datadir.autocreate", "true").equalsIgnoreCase("true");
         boolean all = true;
         for (Path directory : Stream.of(data, log).distinct().toList()) {
-            all &= Files.isDirectory(directory) && Files.isReadable(directory);
+            Path folder = directory.resolve(DataDirectory.VERSION_DIRECTORY);
+            // The other directory may have files that belong into a missing one.
+            all &= Files.exists(directory) ? Files.isDirectory(directory) && Files.isReadable(directory) : made;
             if (!Files.exists(directory)) {
-                String elsewhere = directory.isAbsolute()
-                        ? ""
-                        : " (seen from " + Path.of("").toAbsolutePath() + ")";
-                if (made) {
-                    findings.note(
-                            directory,
-                            "It does not exist" + elsewhere + "; a server makes it and begins with nothing.",
-                            "");
-                } else {
-                    findings.error(
-                            directory,
-                            "It does not exist" + elsewhere + ", and datadir.autocreate is false.",
-                            "Create it, or correct the configuration.");
-                }
+                missing(directory, folder, made);
             } else if (!Files.isDirectory(directory)) {
-                findings.error(directory, "It is not a directory.", "Correct the configuration.");
+                findings.error(directory, "It is not a directory.", "Set dataDir and dataLogDir to directories.");
             } else if (!Files.isReadable(directory)) {
                 findings.error(directory, "You cannot read it.", "Run this command as the user of the server.");
+            } else if (!made && Files.notExists(folder)) {
+                missing(folder, folder, false);
             }
         }
         return all;
     }
 
+    private void missing(Path directory, Path folder, boolean made) {
+        String what = "It does not exist"
+                + (directory.isAbsolute() ? "" : " (seen from " + Path.of("").toAbsolutePath() + ")");
+        String mount = "If it had data, mount its disk or correct the path.";
+        if (made) {
+            findings.note(directory, what + "; the server creates it empty.", mount);
+        } else {
+            findings.error(
+                    directory,
+                    what + ", and datadir.autocreate is false.",
+                    mount + " Otherwise run `mkdir -p " + folder + "` as the server's user.");
+        }
+    }
+
     private void permissions(Path folder) throws IOException {
         String owner = FileOwners.owner(folder);
         if (FileOwners.othersMayWrite(folder)) {
-            findings.warning(folder, "Everybody on this machine may change what is in it.", "chmod 750 " + folder);
+            findings.warning(
+                    folder,
+                    "Everybody on this machine may change what is in it.",
+                    "Make sure that the server's user owns it. Then run `chmod 750 " + folder + "`.");
         }
         ownerAccess(folder);
         if (!Files.isReadable(folder) || !Files.isExecutable(folder)) {
@@ -87,7 +96,7 @@ public record DirectoryCheck(ConfiguredServer configured, boolean inUse, Finding
                     foreign.getFirst() + more,
                     "They belong to " + FileOwners.owner(foreign.getFirst()) + ", and the directory to " + owner
                             + ": a server that runs as " + owner + " may not be able to write them.",
-                    "chown -R " + owner + " " + folder);
+                    "Run `chown -R USER " + folder + "`, where USER is the user that runs the server.");
         }
     }
 
@@ -111,8 +120,7 @@ public record DirectoryCheck(ConfiguredServer configured, boolean inUse, Finding
                     epoch ? Severity.WARNING : Severity.NOTE,
                     file,
                     epoch
-                            ? "A server stopped while it wrote an epoch. One of Apache's may believe what is in it,"
-                                    + " whether or not it is complete."
+                            ? "A server stopped while it wrote an epoch. ZooKeeper may use this file even if it is incomplete."
                             : "A server stopped while it wrote this file. It is not used any more.",
                     Repair.MoveAside.of(file));
         }
@@ -125,7 +133,7 @@ public record DirectoryCheck(ConfiguredServer configured, boolean inUse, Finding
                 .ifPresent(file -> findings.note(
                         file,
                         "The server stopped while it took over a snapshot from its leader. The next start finishes"
-                                + " that; all other snapshots and logs are then gone, as they should be.",
+                                + " that, and the snapshot replaces all other snapshots and logs.",
                         ""));
     }
 
@@ -145,10 +153,8 @@ public record DirectoryCheck(ConfiguredServer configured, boolean inUse, Finding
                         file,
                         "It is in the directory for " + (isForLogs ? "logs" : "snapshots")
                                 + ", and with it no server starts.",
-                        "If dataLogDir was changed lately, move it to "
-                                + other
-                                + " while the server is stopped; if a file of that name exists there, find out"
-                                + " first which one is newer.");
+                        "Check that dataDir and dataLogDir are not swapped. Then stop the server, and run `mkdir -p "
+                                + other + "` and `mv -n " + file + " " + other + "` as the server's user.");
             } else if (!Inspection.isKnown(name) && !name.startsWith("doctor-")) {
                 unknown.add(file);
             }

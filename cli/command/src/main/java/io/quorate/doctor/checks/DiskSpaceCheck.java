@@ -27,22 +27,27 @@ public final class DiskSpaceCheck {
         FileStore snapshotStore = Files.getFileStore(snapshots);
         FileStore logStore = Files.getFileStore(logs);
         boolean one = snapshotStore.equals(logStore);
-        room(snapshots, snapshotStore, snapshot + (one ? piece : 0), findings);
+        room(configured, snapshots, snapshotStore, snapshot + (one ? piece : 0), findings);
         if (!one) {
-            room(logs, logStore, piece, findings);
+            room(configured, logs, logStore, piece, findings);
         } else if (configured.file() != null) {
             findings.note(
                     configured.name(),
                     "Log and snapshots are on one disk: while a snapshot is written, flushes of the log take longer.",
-                    "A disk of its own for dataLogDir keeps writes fast.");
+                    "For faster writes, stop the server, and set dataLogDir to a directory on another disk. Move the"
+                            + " files log.* from " + folder.logFolder() + " into version-2 in that directory.");
         }
     }
 
-    private static void room(Path directory, FileStore store, long need, Findings findings) throws IOException {
+    private static void room(ConfiguredServer configured, Path directory, FileStore store, long need, Findings findings)
+            throws IOException {
         long free = store.getUsableSpace();
         String what = ByteSize.text(free) + " are free on its disk, and the next snapshot and log file need "
                 + ByteSize.text(need) + ".";
-        String remedy = "Free some space: a server stops when its disk is full.";
+        String place =
+                "--data " + configured.data() + (configured.folders().size() > 1 ? " --log " + configured.log() : "");
+        String remedy = "Enlarge the disk, or run `quorate cleanup -n 3 " + place + "` to delete old snapshots and"
+                + " logs. Never delete log.* or snapshot.* by hand. The server exits when its disk is full.";
         if (free < need) {
             findings.error(directory, what, remedy);
         } else if (free < need * SNAPSHOTS_IN_RESERVE) {

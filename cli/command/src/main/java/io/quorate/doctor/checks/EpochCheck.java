@@ -8,12 +8,11 @@ import io.quorate.storage.inspection.NumberSummary;
 
 /// Compares the epoch files with the history. A server that forgets an accepted epoch may break its promise, so a
 /// repair writes a number only if other files prove it.
-public record EpochCheck(NumberSummary accepted, NumberSummary current, Zxid end, Findings findings) {
-    private static final String BY_HAND =
-            "Nobody can tell from these files what else was promised. " + DataFiles.FROM_PEERS;
-
+public record EpochCheck(
+        NumberSummary accepted, NumberSummary current, Zxid end, String damageAdvice, Findings findings) {
     public static void check(DataFiles folder, Findings findings) {
-        EpochCheck epochs = new EpochCheck(folder.acceptedEpoch(), folder.currentEpoch(), folder.end(), findings);
+        EpochCheck epochs = new EpochCheck(
+                folder.acceptedEpoch(), folder.currentEpoch(), folder.end(), folder.damageAdvice(), findings);
         if (!epochs.legibility()) {
             return;
         }
@@ -22,9 +21,9 @@ public record EpochCheck(NumberSummary accepted, NumberSummary current, Zxid end
         } else if (epochs.accepted.isMissing()) {
             findings.error(
                     epochs.accepted.file(),
-                    "It is missing, and " + epochs.current.file().getFileName() + " is there: what this server has"
-                            + " promised is not known any more.",
-                    BY_HAND);
+                    "It is missing, and " + epochs.current.file().getFileName()
+                            + " exists: the epoch that this server has accepted is unknown.",
+                    epochs.damageAdvice);
         } else {
             epochs.order(epochs.accepted.number().orElse(0));
         }
@@ -32,7 +31,7 @@ public record EpochCheck(NumberSummary accepted, NumberSummary current, Zxid end
 
     private boolean legibility() {
         if (accepted.problem().isPresent()) {
-            findings.error(accepted.file(), sentence(accepted), BY_HAND);
+            findings.error(accepted.file(), sentence(accepted), damageAdvice);
         }
         if (current.problem().isPresent()) {
             // The current epoch is between that of the history and the accepted one. If these are equal, it is known.
@@ -44,9 +43,9 @@ public record EpochCheck(NumberSummary accepted, NumberSummary current, Zxid end
                         new Repair.WriteEpoch(
                                 current.file(),
                                 end.epoch(),
-                                "the history reaches that epoch, and no later one was promised"));
+                                "the history reaches that epoch, and no later one was accepted"));
             } else {
-                findings.error(current.file(), sentence(current), BY_HAND);
+                findings.error(current.file(), sentence(current), damageAdvice);
             }
         }
         return accepted.problem().isEmpty() && current.problem().isEmpty();
@@ -63,9 +62,9 @@ public record EpochCheck(NumberSummary accepted, NumberSummary current, Zxid end
             findings.warning(
                     accepted.file(),
                     "Both epoch files are missing, and the history reaches epoch " + end.epoch()
-                            + ". A start makes them from that; a promise of a later epoch would be forgotten.",
-                    "Nothing needs to be done if a release before 3.4 left it so. Otherwise look for them: were the"
-                            + " files copied without them?");
+                            + ". If this server has accepted a later epoch, that epoch is lost.",
+                    "If the data was copied without acceptedEpoch and currentEpoch, copy them too. Otherwise start"
+                            + " the server, which writes both files.");
         }
     }
 
@@ -80,21 +79,23 @@ public record EpochCheck(NumberSummary accepted, NumberSummary current, Zxid end
                     new Repair.WriteEpoch(
                             accepted.file(),
                             Math.max(adopted, end.epoch()),
-                            "who has adopted an epoch has promised it before"));
+                            "a server accepts an epoch before it adopts it"));
         } else if (end.epoch() > promised) {
             findings.error(
                     accepted.file(),
                     "It says " + promised + ", and the history reaches " + end + " in epoch " + end.epoch()
-                            + ", which this server has never promised: these files do not belong together.",
-                    "Were some restored from a backup, or copied from another server? " + BY_HAND);
+                            + ", which this server has never accepted: these files do not belong together.",
+                    "If files were restored or copied from another server, put the original ones back. "
+                            + damageAdvice);
         } else if (current.number().isPresent() && end.epoch() > adopted) {
             findings.note(
                     current.file(),
                     "It says " + adopted + ", and the history reaches " + end
                             + ": the server stopped while it adopted epoch " + end.epoch()
                             + ". The next start finishes that.",
-                    "");
-        } else if (current.isMissing()) {
+                    "Start the server before you run --repair: ZooKeeper needs currentEpoch.tmp for this start.");
+        } else if (current.isMissing() && promised == end.epoch()) {
+            // With a later accepted epoch, a member treats the missing file as damage, which StartCheck reports.
             findings.note(
                     current.file(), "It is missing. The next start writes " + end.epoch() + ", from the history.", "");
         }

@@ -49,8 +49,13 @@ public final class HeapCheck {
         }
 
         public String remedy() {
-            return "Set ZK_SERVER_HEAP=" + heapMegabytes() + " or more in zookeeper-env.sh on every server.";
+            return setHeap(heapMegabytes() + " or more") + " Do this on every server.";
         }
+    }
+
+    /// The scripts read `java.env` after `zookeeper-env.sh`, so the advice works whichever file sets the heap now.
+    static String setHeap(String megabytes) {
+        return "Set ZK_SERVER_HEAP=" + megabytes + " in java.env, and remove any -Xmx from the JVM flags.";
     }
 
     public static long megabytes(long bytes) {

@@ -82,43 +82,45 @@ public record JvmOptionsCheck(ConfiguredServer configured, JvmFlags flags, Findi
             findings.error(
                     "Two collectors are chosen, " + String.join(" and ", chosen)
                             + ": the server's JVM would not start.",
-                    "Leave one of them.");
+                    "Remove all but one of these options.");
         }
         long heap = flags.heapBytes().orElse(ByteSize.DEFAULT_HEAP_BYTES);
         if (chosen.contains("SerialGC") && heap > MAX_SERIAL_GC_HEAP_BYTES) {
             findings.warning(
                     "SerialGC with a heap of " + ByteSize.text(heap)
                             + ": its pauses grow with the heap, and a pause looks like a dead server.",
-                    "Use -XX:+UseG1GC, or leave the collector to zkServer.sh.");
+                    "Remove -XX:+UseSerialGC. The scripts then use G1.");
         }
         boolean small = Runtime.getRuntime().availableProcessors() < 2 || JvmFlags.machineBytes() < SMALL_MACHINE_BYTES;
         if (chosen.isEmpty() && small && configured.file() != null) {
             findings.note(
                     "This machine has " + Runtime.getRuntime().availableProcessors() + " processors and "
                             + ByteSize.text(JvmFlags.machineBytes())
-                            + " of memory, and no collector is chosen: on one this small a JVM takes SerialGC by itself.",
-                    "zkServer.sh and 'quorate server' ask for G1; for servers that are started in another way say"
-                            + " -XX:+UseG1GC in java.env.");
+                            + " of memory, and no collector is chosen: the JVM's default on such a machine is SerialGC.",
+                    "zkServer.sh and 'quorate server' use G1. If you start the server in another way, add"
+                            + " -XX:+UseG1GC to SERVER_JVMFLAGS in java.env.");
         }
     }
 
     private void heap(long machine) {
         OptionalLong said = flags.heapBytes();
+        long max = machine * PERCENT_FOR_THE_HEAP / 100;
+        String shrink = HeapCheck.setHeap((max >> 20) + " or less") + " Also remove a larger -Xms.";
         if (said.isEmpty() && !flags.sources().isEmpty()) {
             findings.note(
                     "No heap size is set: the scripts use " + ByteSize.text(ByteSize.DEFAULT_HEAP_BYTES) + ".",
-                    "If the data need more, set ZK_SERVER_HEAP in zookeeper-env.sh.");
+                    "If the data needs more, set ZK_SERVER_HEAP in java.env.");
         }
         if (said.isPresent() && said.getAsLong() > machine) {
             findings.error(
                     "The heap may grow to " + ByteSize.text(said.getAsLong()) + ", and this machine has "
                             + ByteSize.text(machine) + ": it would be swapped out or killed.",
-                    "Make it at most " + PERCENT_FOR_THE_HEAP + " % of the memory.");
-        } else if (said.isPresent() && said.getAsLong() > machine / 100 * PERCENT_FOR_THE_HEAP) {
+                    shrink);
+        } else if (said.isPresent() && said.getAsLong() > max) {
             findings.warning(
                     "The heap may grow to " + ByteSize.text(said.getAsLong()) + " of this machine's "
-                            + ByteSize.text(machine) + ", which leaves little for the files' cache and for buffers.",
-                    "Make it at most " + PERCENT_FOR_THE_HEAP + " % of the memory.");
+                            + ByteSize.text(machine) + ", which leaves little for the page cache and for buffers.",
+                    shrink);
         }
     }
 }

@@ -12,8 +12,6 @@ import java.util.List;
 
 /// Checks that the log is one history: no damaged file, no gap, and no files of a discarded history.
 public record LogFileCheck(DataFiles folder, Findings findings) {
-    private static final String FROM_PEERS = "Keep all files. " + DataFiles.FROM_PEERS;
-
     public void check() {
         folder.logs().forEach(this::alone);
         chain();
@@ -28,15 +26,29 @@ public record LogFileCheck(DataFiles folder, Findings findings) {
         }
         Zxid first = log.first().orElse(Zxid.ZERO);
         if (!first.equals(log.nameZxid())) {
-            report(
-                    log,
-                    "It begins with the txn " + first + ", and its name says " + log.nameZxid()
-                            + ": servers choose the files to read by their names.",
-                    "Was it renamed or copied? Its right name is log." + Long.toHexString(first.value())
-                            + ", if there is no such file.");
+            misnamed(log, first);
         }
         log.jumps().forEach(jump -> jump(log, jump));
         tail(log);
+    }
+
+    private void misnamed(LogSummary log, Zxid first) {
+        String what = "It begins with the txn " + first + ", and its name says " + log.nameZxid()
+                + ": servers choose the files to read by their names.";
+        Path right = log.file().resolveSibling("log." + Long.toHexString(first.value()));
+        String remedy = Files.exists(right)
+                ? "Stop the server, and compare the file with " + right + ", using `quorate log`. Keep the one with"
+                        + " more txns under that name, and move the other one to another directory."
+                : "Stop the server, and run `mv -n " + log.file() + " " + right + "`.";
+        if (folder.isNeeded(log) || hasNewTxns(log)) {
+            findings.error(log.file(), what, remedy);
+        } else {
+            findings.warning(log.file(), what, remedy);
+        }
+    }
+
+    private boolean hasNewTxns(LogSummary log) {
+        return log.last().orElse(Zxid.ZERO).isAfter(folder.base());
     }
 
     private void empty(LogSummary log) {
@@ -45,12 +57,12 @@ public record LogFileCheck(DataFiles folder, Findings findings) {
             // Txns may be missing, and a start can only detect that while this file exists.
             tail(log);
         } else if (log.tail() == LogTail.DAMAGED || (log.tail() == LogTail.SCATTERED && !newest)) {
-            report(log, log.validBytes() == 0 ? "It is no log: " + log.problem() + "." : damage(log), FROM_PEERS);
+            report(log, log.validBytes() == 0 ? "It is not a txn log: " + log.problem() + "." : damage(log));
         } else if (!folder.inUse() || !newest) {
             String what = log.validBytes() == 0 && log.sizeBytes() < 16
                     ? "It has " + log.sizeBytes()
                             + " bytes and not even a header: a server stopped while it began it."
-                            + (log.sizeBytes() > 0 ? " Apache's servers do not start with it." : "")
+                            + (log.sizeBytes() > 0 ? " ZooKeeper does not start with it." : "")
                     : "It holds no txn: a server stopped before it wrote one.";
             findings.repairable(Severity.WARNING, log.file(), what, Repair.MoveAside.of(log.file()));
         }
@@ -62,18 +74,34 @@ public record LogFileCheck(DataFiles folder, Findings findings) {
         if (jump.isBackwards()) {
             findings.note(
                     log.file(),
-                    "At byte " + jump.offset() + " the txn " + jump.after() + " comes again, behind " + jump.before()
-                            + ". Apache's servers write a series twice now and then.",
+                    "At byte " + jump.offset() + " the txn " + jump.after() + " is repeated, after " + jump.before()
+                            + ". ZooKeeper sometimes logs txns twice.",
                     "");
-        } else if (jump.after().isAfter(folder.base())) {
-            findings.error(log.file(), missing, FROM_PEERS);
+        } else if (!isCovered(jump.before(), jump.after())) {
+            findings.error(log.file(), missing, folder.damageAdvice());
         } else {
             findings.warning(
                     log.file(),
                     missing + " The snapshot at " + folder.base()
-                            + " has their effects, but a server of Apache's that leads may send this log to others.",
-                    "Move it away once there are newer snapshots.");
+                            + " has their effects, but a ZooKeeper leader may send this log to others.",
+                    retire(log));
         }
+    }
+
+    /// Whether the snapshot has all txns between these two.
+    private boolean isCovered(Zxid before, Zxid after) {
+        Zxid base = folder.base();
+        return after.isAtMost(base) || (before.isAtMost(base) && after.follows(base));
+    }
+
+    /// The older files must go too, or the log would have a gap.
+    private String retire(LogSummary log) {
+        boolean isNeeded = folder.isNeeded(log)
+                || folder.logs().subList(0, folder.logs().indexOf(log) + 1).stream()
+                        .anyMatch(this::hasNewTxns);
+        return isNeeded
+                ? "Keep the file for now. Check again after the server has written a new snapshot and a new log file."
+                : "Stop the server, and move this file and all older log files to another directory.";
     }
 
     private void tail(LogSummary log) {
@@ -91,10 +119,10 @@ public record LogFileCheck(DataFiles folder, Findings findings) {
             findings.note(
                     log.file(),
                     "Its last record, at byte " + log.validBytes()
-                            + ", was cut off. Apache's servers leave it so and go on in the next file.",
+                            + ", was cut off. After a crash, ZooKeeper continues in the next file.",
                     "");
         } else {
-            report(log, damage(log), FROM_PEERS);
+            report(log, damage(log));
         }
     }
 
@@ -103,14 +131,14 @@ public record LogFileCheck(DataFiles folder, Findings findings) {
     }
 
     /// An error if a start needs the file, else a warning.
-    private void report(LogSummary log, String what, String remedy) {
+    private void report(LogSummary log, String what) {
         if (folder.isNeeded(log)) {
-            findings.error(log.file(), what, remedy);
+            findings.error(log.file(), what, folder.damageAdvice());
         } else {
             findings.warning(
                     log.file(),
                     what + " The snapshot at " + folder.base() + " is newer, so a start does not need it.",
-                    "Move it away once there are newer snapshots.");
+                    retire(log));
         }
     }
 
@@ -145,12 +173,12 @@ public record LogFileCheck(DataFiles folder, Findings findings) {
     }
 
     private void gap(LogSummary before, Zxid end, LogSummary log, Zxid first) {
-        if (first.isAfter(folder.base().next())) {
+        if (!isCovered(Zxid.max(end, log.previous()), first)) {
             findings.error(
                     log.file(),
                     "Txns are missing between " + before.file().getFileName() + ", which ends at " + end
                             + ", and this file, which begins with " + first + ".",
-                    "Look for the file between them (was something deleted, or restored in part?). " + FROM_PEERS);
+                    "If you have the missing log file, put it back. " + folder.damageAdvice());
         } else {
             int index = folder.logs().indexOf(log);
             orphans(end, folder.logs().subList(0, index));
@@ -170,19 +198,24 @@ public record LogFileCheck(DataFiles folder, Findings findings) {
                     log.file(),
                     "It begins with " + first + ", and the newest snapshot that can be read ends at " + base
                             + ": what was in between is missing.",
-                    "Look for older log files (is dataLogDir right?) or newer snapshots. " + FROM_PEERS);
+                    "Check dataLogDir. If you have older log files or a newer snapshot, put them back. "
+                            + folder.damageAdvice());
         }
     }
 
     /// Log files that end before the snapshot begins. The snapshot came from a leader, and the last txns of these
     /// files may never have been committed.
     private void orphans(Zxid end, List<LogSummary> logs) {
+        if (logs.stream().anyMatch(log -> hasNewTxns(log) || folder.preventsStart(log))) {
+            // Txns after the snapshot may follow the damage. Without the file, a start would not notice their loss.
+            return;
+        }
         List<Path> files = logs.stream().map(LogSummary::file).toList();
         String what =
                 "The log " + (files.size() == 1 ? "in it" : "in " + files.size() + " files up to it") + " ends at "
                         + end + " and does not lead to the snapshot at " + folder.base()
                         + ", which came from a leader: its last txns may never have been committed. A start does not need"
-                        + " it, but a server of Apache's that leads may send it to others.";
+                        + " it, but a ZooKeeper leader may send it to others.";
         boolean safe = folder.newestGood().isPresent() && !folder.inUse();
         if (safe) {
             findings.repairable(Severity.WARNING, files.getLast(), what, new Repair.MoveAside(files));

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// Checks the `myid` files against the lists of servers.
 public record MyIdCheck(ConfiguredServer configured, OptionalLong wanted, Findings findings) {
     private static final long HIGHEST_SENSIBLE = 255;
+    private static final String STANDALONE_REMEDY =
+            "Write 1 into the file, or the N of this server's server.N line if it has one.";
 
     /// @param wanted the id of this server, if the user has given one
     public static void check(List<ConfiguredServer> configurations, OptionalLong wanted, Findings findings) {
@@ -38,8 +40,8 @@ public record MyIdCheck(ConfiguredServer configured, OptionalLong wanted, Findin
                     findings.error(
                             data.resolve("myid"),
                             "It says " + id.getAsLong() + ", and so does " + other.resolve("myid")
-                                    + ": two servers with one id take each other's votes.",
-                            "Give each the number of its own line.");
+                                    + ": each server needs its own id.",
+                            "Write the N of each server's own server.N line into its myid.");
                 }
             }
         }
@@ -67,17 +69,20 @@ public record MyIdCheck(ConfiguredServer configured, OptionalLong wanted, Findin
             findings.error(
                     myid,
                     "It says " + id + ", and --myid says " + wanted.getAsLong() + ".",
-                    "If --myid is right, these are perhaps the data of another server: a server must not take another"
-                            + " one's promises for its own. Correct the file by hand if you know better.");
+                    "Check --myid and dataDir: the directory may belong to another server. Change the file only if"
+                            + " you are sure that the data belongs to server " + wanted.getAsLong() + ".");
         } else if (id > HIGHEST_SENSIBLE || id < 0) {
             findings.warning(
                     myid,
-                    "It says " + id + ": ids beyond 255 make session ids of different servers alike.",
-                    "Use 1 to 255.");
+                    "It says " + id + ": with ids outside 0 to 255, session ids of different servers can collide.",
+                    configured.isEnsemble()
+                            ? "Replace this member with one whose id is from 1 to 254. "
+                                    + ServerListCheck.howToChange(configured)
+                            : STANDALONE_REMEDY);
         } else if (!firstLine(myid).equals(Long.toString(id))) {
             findings.note(
                     myid,
-                    "There is more than the number in its first line, which Apache's servers do not read.",
+                    "Its first line has more than the number, so ZooKeeper cannot read it.",
                     "Write " + id + " and nothing else into it.");
         }
         return OptionalLong.of(id);
@@ -98,11 +103,15 @@ public record MyIdCheck(ConfiguredServer configured, OptionalLong wanted, Findin
     private void missing(Path myid, String what) {
         if (wanted.isPresent() && configured.servers().stream().anyMatch(server -> server.id() == wanted.getAsLong())) {
             findings.repairable(Severity.ERROR, myid, what, new Repair.WriteMyId(myid, wanted.getAsLong()));
+        } else if (configured.file() != null && !configured.isEnsemble()) {
+            findings.error(myid, what, STANDALONE_REMEDY);
         } else {
             findings.error(
                     myid,
                     what,
-                    "Write the number of this server's line into it, one of " + ids() + "; --repair --myid N does it.");
+                    "Run `quorate doctor " + (configured.file() == null ? "ZOO_CFG" : configured.name())
+                            + " --repair --myid N` with the N of this server's own server.N line. If the server has"
+                            + " no line, add one. Never use the id of another server.");
         }
     }
 

@@ -4,6 +4,7 @@ import io.quorate.command.Sentences;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.probe.ServerEntry;
+import io.quorate.runtime.configuration.ServerConfig;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,6 +47,7 @@ public final class ServerListCheck {
             if (seen.putIfAbsent(list(configured), configured) == null
                     && !configured.servers().isEmpty()) {
                 voters(configured, findings.at(configured.name()));
+                addresses(configured, findings.at(configured.name()));
                 ports(configured, findings.at(configured.name()));
             }
         }
@@ -80,7 +82,10 @@ public final class ServerListCheck {
 
     private static void voters(ConfiguredServer configured, Findings.Place findings) {
         long voters = configured.voters();
-        if (configured.entries().keySet().stream().anyMatch(key -> key.startsWith("group."))) {
+        ServerConfig config = configured.config();
+        // The groups may be in a dynamic file.
+        if ((config != null && config.membership().configurations().current().groups() != null)
+                || configured.entries().keySet().stream().anyMatch(key -> key.startsWith("group."))) {
             // With groups, the number of voters is not what counts.
             return;
         }
@@ -97,13 +102,24 @@ public final class ServerListCheck {
             findings.warning(
                     "The list names two voters: when either fails, the service is down, so it fails more often than a"
                             + " standalone server.",
-                    "Add a third.");
+                    "Add a third voter. " + howToChange(configured));
         } else if (voters % 2 == 0) {
             findings.warning(
                     "The list names " + voters + " voters, which survive no more failures than " + (voters - 1)
                             + " would: " + (voters / 2 - 1) + ".",
-                    "Add one or remove one.");
+                    "Add a voter or remove one. " + howToChange(configured));
         }
+    }
+
+    /// With reconfiguration, the ensemble overwrites lists that were edited by hand.
+    static String howToChange(ConfiguredServer configured) {
+        return configured.sets("reconfigEnabled", "true")
+                ? "Use reconfig, and do not edit the server.N lines: see docs/ensemble.md."
+                : "Add or remove only one server.N line at a time, and then restart the servers one by one: see"
+                        + " docs/lifecycle.md.";
+    }
+
+    private static void addresses(ConfiguredServer configured, Findings.Place findings) {
         String local = Sentences.list(
                 configured.servers().stream().filter(ServerEntry::isLoopback).map(ServerEntry::text));
         boolean loopback = !local.isEmpty();
@@ -113,7 +129,7 @@ public final class ServerListCheck {
                             + local
                             + "), others do not: other machines cannot reach the first.",
                     "Use names that all machines can resolve.");
-        } else if (loopback && voters > 1) {
+        } else if (loopback && configured.voters() > 1) {
             findings.note("All servers are on this machine, and fail together with it.", "");
         }
     }
@@ -149,12 +165,13 @@ public final class ServerListCheck {
     }
 
     private static void compare(ConfiguredServer one, ConfiguredServer other, Findings findings) {
-        if (!list(one).equals(list(other))) {
+        String difference = difference(one, other);
+        if (!difference.isEmpty()) {
             findings.error(
                     other.name(),
-                    "Its list of servers differs from that in " + one.name() + ": " + difference(one, other)
+                    "Its list of servers differs from that in " + one.name() + ": " + difference
                             + ". Servers that count different voters can elect two leaders.",
-                    "Make the lists the same and restart one server after the other.");
+                    "Make the lists the same. " + howToChange(other));
         }
         for (String key : SHARED) {
             String here = other.setting(key, "not set");
@@ -163,25 +180,37 @@ public final class ServerListCheck {
                 findings.warning(
                         other.name(),
                         key + " is " + here + " here and " + there + " in " + one.name() + ".",
-                        "Use one value on all servers: otherwise it depends on the leader, or on the server of a client,"
-                                + " which one applies.");
+                        "Use the same value on all servers.");
             }
         }
     }
 
+    /// The first difference between the lists; empty if there is none.
     private static String difference(ConfiguredServer one, ConfiguredServer other) {
-        Map<Long, String> there = new HashMap<>();
-        one.servers().forEach(server -> there.put(server.id(), server.text()));
+        Map<Long, ServerEntry> there = new HashMap<>();
+        one.servers().forEach(server -> there.put(server.id(), server));
         for (ServerEntry server : other.servers()) {
-            String text = there.remove(server.id());
-            if (text == null) {
+            ServerEntry counterpart = there.remove(server.id());
+            if (counterpart == null) {
                 return server.text() + " is only here";
             }
-            if (!text.equals(server.text())) {
-                return server.text() + " is " + text + " there";
+            if (!counterpart.text().equals(server.text())
+                    && !isOwnWildcard(other, server, counterpart)
+                    && !isOwnWildcard(one, counterpart, server)) {
+                return server.text() + " is " + counterpart.text() + " there";
             }
         }
-        return there.isEmpty() ? "in its order" : there.values().iterator().next() + " is only there";
+        return there.isEmpty() ? "" : there.values().iterator().next().text() + " is only there";
+    }
+
+    /// In containers, a server often has 0.0.0.0 in its own line, where the others have its host name.
+    private static boolean isOwnWildcard(ConfiguredServer configured, ServerEntry line, ServerEntry counterpart) {
+        ServerConfig config = configured.config();
+        return config != null
+                && config.membership().self().value() == line.id()
+                && line.text()
+                        .replace("=0.0.0.0:", "=" + counterpart.host() + ":")
+                        .equals(counterpart.text());
     }
 
     /// Configurations from different machines may name the same directories; those of one machine must not.
@@ -198,7 +227,7 @@ public final class ServerListCheck {
                 findings.error(
                         configured.name(),
                         "It names the same dataDir as " + other.name() + ", " + configured.data()
-                                + ": two servers would destroy each other's files.",
+                                + ": only one server can use a directory.",
                         "Give each server a directory of its own.");
             }
         }

@@ -5,7 +5,6 @@ import io.quorate.doctor.findings.Repair;
 import io.quorate.doctor.findings.Severity;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.model.Zxid;
-import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.log.LogSummary;
 import io.quorate.storage.snapshot.SnapshotSummary;
 import java.util.List;
@@ -26,12 +25,13 @@ public record SnapshotCheck(ConfiguredServer configured, DataFiles folder, Findi
         folder.newestGood().ifPresent(this::logBehind);
         long heap = configured.flags().heapBytes().orElse(ByteSize.DEFAULT_HEAP_BYTES);
         folder.newestGood()
-                .filter(newest -> newest.sizeBytes() > heap / 4)
+                // Without a configuration, the heap is unknown.
+                .filter(newest -> configured.file() != null && newest.sizeBytes() > heap / 4)
                 .ifPresent(newest -> findings.warning(
                         newest.file(),
                         "It has " + ByteSize.text(newest.sizeBytes()) + ", and the heap may grow to "
                                 + ByteSize.text(heap) + ": in memory the same data take two to four times as much.",
-                        "Set a larger heap (ZK_SERVER_HEAP in zookeeper-env.sh)."));
+                        HeapCheck.setHeap(HeapCheck.megabytes(4 * newest.sizeBytes()) + " or more")));
         many();
     }
 
@@ -51,8 +51,7 @@ public record SnapshotCheck(ConfiguredServer configured, DataFiles folder, Findi
             findings.error(
                     snapshot.file(),
                     what + " There is no snapshot that can be read.",
-                    "Keep all files. If other servers serve, " + DataFiles.START_EMPTY
-                            + ": it gets everything from them. If none does, a backup of a snapshot is needed.");
+                    "If you have an intact copy of the snapshot, put it back. " + folder.damageAdvice());
         } else if (snapshot.finished() && newer) {
             // The log must contain all txns up to this snapshot. Otherwise txns that a leader sent only in the
             // snapshot are lost.
@@ -60,7 +59,10 @@ public record SnapshotCheck(ConfiguredServer configured, DataFiles folder, Findi
                     snapshot.file(),
                     what + " A start goes back to the snapshot at " + folder.base()
                             + ", and is refused unless the log leads from there past this one.",
-                    "While other servers serve, " + DataFiles.START_EMPTY + "; otherwise keep all files.");
+                    folder.inUse()
+                            ? DamageAdvice.KEEP_RUNNING
+                            : "Keep all files. If the doctor reports no error, start the server: no write is lost."
+                                    + " Quorate then replaces the snapshot in the background.");
         } else {
             findings.repairable(
                     Severity.WARNING,
@@ -72,16 +74,17 @@ public record SnapshotCheck(ConfiguredServer configured, DataFiles folder, Findi
 
     private void withoutSnapshot() {
         LogSummary first = folder.logs().getFirst();
-        boolean whole = first.first().map(zxid -> zxid.counter() == 1).orElse(false);
+        boolean whole = first.first().map(zxid -> zxid.counter() == 1).orElse(false)
+                && first.previous().equals(Zxid.ZERO);
         findings.error(
                 folder.snapshotFolder(),
-                "There is a log and no snapshot, so nobody knows whether the log is all there was.",
-                whole
-                        ? "If a release before 3.5.3 left it so, start once with snapshot.trust.empty=true; otherwise look"
-                                + " for the snapshots: was dataDir changed?"
-                        : "Look for the snapshots: was dataDir changed, or was something deleted? The log begins with "
-                                + first.first().map(Zxid::toString).orElse("nothing")
-                                + ", so it is not all there was.");
+                "There is a log and no snapshot, so the data may be incomplete.",
+                "Check dataDir. If you have the snapshots, put them back. "
+                        + (whole
+                                ? "If the data is from ZooKeeper before 3.5.3 and never had a snapshot, start once with"
+                                        + " snapshot.trust.empty=true, and then remove that key. "
+                                : "")
+                        + folder.damageAdvice());
     }
 
     /// A snapshot that was written while the server applied txns contains the last zxid at its end.
@@ -92,10 +95,17 @@ public record SnapshotCheck(ConfiguredServer configured, DataFiles folder, Findi
                     newest.file(),
                     "It was finished when the server was at " + reaches + ", and the log ends at " + folder.end()
                             + ": log files are missing, and parts of what was in them are in the snapshot.",
-                    "Look for the missing files (is dataLogDir right?). While other servers serve, "
-                            + DataDirectory.VERSION_DIRECTORY
-                            + " can be moved aside; this one then gets everything from them.");
+                    "Check dataLogDir. If you have the missing log files, put them back. " + adviceWithoutLogs());
         }
+    }
+
+    private String adviceWithoutLogs() {
+        if (folder.logs().stream().anyMatch(folder::preventsStart)) {
+            return folder.damageAdvice();
+        }
+        return folder.inUse()
+                ? "If they are lost, do not restart the server before its next snapshot."
+                : "If they are lost, the data must be replaced. " + DamageAdvice.replace(configured);
     }
 
     private void many() {
@@ -107,12 +117,12 @@ public record SnapshotCheck(ConfiguredServer configured, DataFiles folder, Findi
             findings.warning(
                     folder.snapshotFolder(),
                     "It holds " + snapshots.size() + " snapshots, which take " + ByteSize.text(bytes)
-                            + " with their logs, and autopurge is off: one day the disk is full.",
-                    "Set autopurge.purgeInterval=1; the newest three snapshots and their logs are kept.");
+                            + " with their logs, and autopurge is off.",
+                    "Set autopurge.purgeInterval=1. By default, a purge keeps three snapshots and their logs.");
         } else if (!purged && configured.file() != null) {
             findings.note(
                     configured.name(),
-                    "autopurge is off: snapshots and logs are kept for ever.",
+                    "autopurge is off: snapshots and logs accumulate on the disk.",
                     "Set autopurge.purgeInterval=1, unless something else removes them.");
         }
     }

@@ -160,7 +160,13 @@ public boolean closesConnections() {
         return servers.stream().flatMap(server -> server.zxid().stream()).reduce(Zxid.ZERO, Zxid::max);
     }
 
-    public String name() {
+    /// Whether a serving server at `own` lacks txns of a server at `other`. Until the first write after an election, a
+/// ZooKeeper leader reports the start of its epoch, while its followers may report their last txn.
+public static boolean isBehind(Zxid own, Zxid other) {
+ return other.isAfter(own) && !other.isEpochStart();
+}
+
+public String name() {
         return address.toString();
     }
 

@@ -149,7 +149,7 @@ public final class StatusCommand extends Subcommand {
             String missing =
                     names(replies, status -> !status.state().serving() && status.state() != ServerStatus.State.REFUSED);
             String behind =
-                    names(replies, status -> status.zxid().filter(wanted::isAfter).isPresent());
+                    names(replies, status -> status.zxid().filter(zxid -> RunningServer.isBehind(zxid, wanted)).isPresent());
             if (!missing.isEmpty()) {
                 warn("Not serving: " + missing);
                 return false;

@@ -20,7 +20,7 @@ final class StatusJson {
                 .with("server", server.name())
                 .with("state", status.state().name())
                 .with("serving", status.state().serving() && !server.isDedicatedLeader());
-        status.zxid().ifPresent(zxid -> json.with("zxid", zxid).with("latest", zxid.equals(highest)));
+        status.zxid().ifPresent(zxid -> json.with("zxid", zxid).with("latest", !RunningServer.isBehind(zxid, highest)));
         status.connections().ifPresent(count -> json.with("connections", count));
         server.outstanding().ifPresent(count -> json.with("outstanding", count));
         // The version of a server that serves, else the reason why it does not.

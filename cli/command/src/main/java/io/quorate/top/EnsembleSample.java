@@ -51,11 +51,12 @@ record EnsembleSample(long nanos, List<RunningServer> servers) {
         Reading from = before == null ? null : new Reading(before.servers.get(index), before.nanos);
         Activity activity = new Activity(from, new Reading(server, nanos));
         Zxid zxid = activity.to().zxid();
+String behind = zxid.epoch() == highest.epoch() ? Long.toString(highest.value() - zxid.value()) : "an epoch";
         return List.of(
                 Cell.of(server.name()),
                 Cell.of(server.mode().orElse("-")),
                 Cell.of(zxid.toString()),
-                Cell.of(zxid.epoch() == highest.epoch() ? Long.toString(highest.value() - zxid.value()) : "an epoch"),
+                Cell.of(RunningServer.isBehind(zxid, highest) ? behind : "0"),
                 Cell.count(activity.requestsPerSecond()),
                 Cell.of(activity.mean("readlatency"), "%.2f"),
                 Cell.of(activity.mean("updatelatency"), "%.2f"),

@@ -185,7 +185,7 @@ if (!server.answersAtAll()) {
         return other.before != null
                 && last != null
                 && other.before.nanos() < last.nanos()
-                && other.before.zxid().isAfter(last.zxid());
+                && RunningServer.isBehind(last.zxid(), other.before.zxid());
     }
 
     /// The reply to another word; empty if it is unknown or refused.

@@ -1,7 +1,5 @@
 package io.quorate.probe;
 
-import java.net.SocketException;
-
 import io.quorate.client.ServerAddress;
 import io.quorate.client.Tls;
 import java.io.BufferedInputStream;
@@ -10,6 +8,7 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -54,8 +53,8 @@ public final class FourLetterWord {
                 return new String(in.readNBytes(MAX_REPLY_BYTES), StandardCharsets.UTF_8);
             } catch (IOException e) {
                 boolean wasReset = connected && tls == null && e instanceof SocketException;
-IOException reason = wasReset ? new ClosedException(e) : e;
-// "localhost" is two addresses, and a server may listen on one of them only.
+                IOException reason = wasReset ? new ClosedException(e) : e;
+                // "localhost" is two addresses, and a server may listen on one of them only.
                 failure = failure == null || connected ? reason : failure;
             }
         }

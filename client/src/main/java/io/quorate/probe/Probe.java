@@ -1,7 +1,5 @@
 package io.quorate.probe;
 
-import java.util.concurrent.TimeUnit;
-
 import io.quorate.client.ServerAddress;
 import io.quorate.client.Tls;
 import java.io.IOException;
@@ -15,6 +13,7 @@ import java.security.GeneralSecurityException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
@@ -63,15 +62,15 @@ public final class Probe {
     /// @throws RefusedException if the server runs, and TLS is the reason that there is no reply
     /// @throws IOException if no server replies in time
     public String srvr(ServerAddress server, int timeoutMillis) throws IOException {
- try {
-  return srvrOnce(server, timeoutMillis);
- } catch (ClosedException ignored) {
-  // A server that ends resets its connections, too.
-  return srvrOnce(server, timeoutMillis);
- }
-}
+        try {
+            return srvrOnce(server, timeoutMillis);
+        } catch (ClosedException ignored) {
+            // A server that ends resets its connections, too.
+            return srvrOnce(server, timeoutMillis);
+        }
+    }
 
-private String srvrOnce(ServerAddress server, int timeoutMillis) throws IOException {
+    private String srvrOnce(ServerAddress server, int timeoutMillis) throws IOException {
         if (tls == null) {
             return withoutTls(server, timeoutMillis);
         }
@@ -104,44 +103,44 @@ private String srvrOnce(ServerAddress server, int timeoutMillis) throws IOExcept
     }
 
     /// Empty if the connection is closed without a reason.
-private String tryTls(ServerAddress server, int timeoutMillis) throws IOException {
- try {
-  return FourLetterWord.ask(server, SRVR, timeoutMillis, tls);
- } catch (IOException failure) {
-  Optional<Refusal> refusal = Refusal.of(failure);
-  if (refusal.isPresent()) {
-   throw new RefusedException(server, refusal.get());
-  }
-  if (isSilence(failure)) {
-   throw failure;
-  }
-  return "";
- }
-}
+    private String tryTls(ServerAddress server, int timeoutMillis) throws IOException {
+        try {
+            return FourLetterWord.ask(server, SRVR, timeoutMillis, tls);
+        } catch (IOException failure) {
+            Optional<Refusal> refusal = Refusal.of(failure);
+            if (refusal.isPresent()) {
+                throw new RefusedException(server, refusal.get());
+            }
+            if (isSilence(failure)) {
+                throw failure;
+            }
+            return "";
+        }
+    }
 
-/// The alert that rejects a client's certificate can be lost when the server closes the connection. But a server
-/// also closes it if the handshake takes too long, as the first one of a JVM may on a busy machine.
-private String retryTls(ServerAddress server, int timeoutMillis) throws IOException {
- long beginNanos = System.nanoTime();
- String reply = tryTls(server, timeoutMillis);
- if (!reply.isEmpty()) {
-  return reply;
- }
- if (System.nanoTime() - beginNanos >= TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
-  throw new SocketTimeoutException("TLS handshake timed out");
- }
- throw new RefusedException(server, Refusal.CLIENT_CERTIFICATE);
-}
+    /// The alert that rejects a client's certificate can be lost when the server closes the connection. But a server
+    /// also closes it if the handshake takes too long, as the first one of a JVM may on a busy machine.
+    private String retryTls(ServerAddress server, int timeoutMillis) throws IOException {
+        long beginNanos = System.nanoTime();
+        String reply = tryTls(server, timeoutMillis);
+        if (!reply.isEmpty()) {
+            return reply;
+        }
+        if (System.nanoTime() - beginNanos >= TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
+            throw new SocketTimeoutException("TLS handshake timed out");
+        }
+        throw new RefusedException(server, Refusal.CLIENT_CERTIFICATE);
+    }
 
-private String withTls(ServerAddress server, int timeoutMillis) throws IOException {
- String secured = tryTls(server, timeoutMillis);
- if (!secured.isEmpty()) {
-  return secured;
- }
- if (usesTls(server, timeoutMillis)) {
-  return retryTls(server, timeoutMillis);
- }
- String reply = FourLetterWord.ask(server, SRVR, timeoutMillis, null);
+    private String withTls(ServerAddress server, int timeoutMillis) throws IOException {
+        String secured = tryTls(server, timeoutMillis);
+        if (!secured.isEmpty()) {
+            return secured;
+        }
+        if (usesTls(server, timeoutMillis)) {
+            return retryTls(server, timeoutMillis);
+        }
+        String reply = FourLetterWord.ask(server, SRVR, timeoutMillis, null);
         if (reply.isEmpty()) {
             return reply;
         }
@@ -165,7 +164,8 @@ private String withTls(ServerAddress server, int timeoutMillis) throws IOExcepti
     /// Whether another attempt would fail in the same way, with or without TLS.
     private static boolean isSilence(IOException failure) {
         return failure instanceof ConnectException
-                || failure instanceof SocketTimeoutException || failure.getCause() instanceof SocketTimeoutException
+                || failure instanceof SocketTimeoutException
+                || failure.getCause() instanceof SocketTimeoutException
                 || failure instanceof NoRouteToHostException
                 || failure instanceof UnknownHostException;
     }

@@ -1,12 +1,11 @@
 package io.quorate.probe;
 
-import java.util.ArrayList;
-
 import io.quorate.client.ServerAddress;
 import io.quorate.model.Zxid;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor.Version;
 import java.net.SocketTimeoutException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,9 +45,9 @@ public record RunningServer(
     private static final Pattern RELEASE = Pattern.compile("\\d{1,4}\\.\\d{1,4}\\.\\d{1,4}");
 
     /// No word: it marks the replies of {@link #asDedicatedLeader}.
-private static final String DEDICATED = "dedicated";
+    private static final String DEDICATED = "dedicated";
 
-public RunningServer {
+    public RunningServer {
         answers = Map.copyOf(answers);
     }
 
@@ -105,7 +104,8 @@ public RunningServer {
 
     /// What to do about the servers that refuse the client: one text for each kind of refusal.
     public static List<String> refusals(List<RunningServer> servers) {
-        return servers.stream().flatMap(server -> server.refusal.stream())
+        return servers.stream()
+                .flatMap(server -> server.refusal.stream())
                 .distinct()
                 .sorted()
                 .map(kind -> kind.sentences(names(servers, server -> server.refusal.equals(Optional.of(kind)))))
@@ -113,16 +113,16 @@ public RunningServer {
     }
 
     /// The {@link #refusals}, and what to do about the servers that close connections.
-public static List<String> obstacles(List<RunningServer> servers) {
- List<String> texts = new ArrayList<>(refusals(servers));
- String closing = names(servers, RunningServer::closesConnections);
- if (!closing.isEmpty()) {
-  texts.add(closing + " " + ClosedException.REASON + ". " + ClosedException.REMEDY);
- }
- return texts;
-}
+    public static List<String> obstacles(List<RunningServer> servers) {
+        List<String> texts = new ArrayList<>(refusals(servers));
+        String closing = names(servers, RunningServer::closesConnections);
+        if (!closing.isEmpty()) {
+            texts.add(closing + " " + ClosedException.REASON + ". " + ClosedException.REMEDY);
+        }
+        return texts;
+    }
 
-/// The same server with one more reply, unless that says that the word is not allowed.
+    /// The same server with one more reply, unless that says that the word is not allowed.
     public RunningServer with(String word, String answer) {
         Map<String, String> more = new LinkedHashMap<>(answers);
         more.put(word, answer);
@@ -132,26 +132,26 @@ public static List<String> obstacles(List<RunningServer> servers) {
     }
 
     /// The same server, now known to be a leader with `leaderServes=no`.
-///
-/// @param replies by word; they replace the replies that it does not serve
-public RunningServer asDedicatedLeader(Map<String, String> replies) {
- Map<String, String> more = new LinkedHashMap<>(answers);
- more.putAll(replies);
- more.put(DEDICATED, "");
- return new RunningServer(address, more, silence, timedOut, refusal);
-}
+    ///
+    /// @param replies by word; they replace the replies that it does not serve
+    public RunningServer asDedicatedLeader(Map<String, String> replies) {
+        Map<String, String> more = new LinkedHashMap<>(answers);
+        more.putAll(replies);
+        more.put(DEDICATED, "");
+        return new RunningServer(address, more, silence, timedOut, refusal);
+    }
 
-/// Such a leader has a mode, so it counts as serving, but it opens no session.
-public boolean isDedicatedLeader() {
- return allows(DEDICATED);
-}
+    /// Such a leader has a mode, so it counts as serving, but it opens no session.
+    public boolean isDedicatedLeader() {
+        return allows(DEDICATED);
+    }
 
-/// Whether the port accepts connections, and closes them without a reply; see {@link ClosedException}.
-public boolean closesConnections() {
- return silence.equals(ClosedException.REASON) || "".equals(answers.get("srvr"));
-}
+    /// Whether the port accepts connections, and closes them without a reply; see {@link ClosedException}.
+    public boolean closesConnections() {
+        return silence.equals(ClosedException.REASON) || "".equals(answers.get("srvr"));
+    }
 
-/// The names of the servers that meet a condition, separated by commas.
+    /// The names of the servers that meet a condition, separated by commas.
     public static String names(List<RunningServer> servers, Predicate<RunningServer> condition) {
         return servers.stream().filter(condition).map(RunningServer::name).collect(Collectors.joining(", "));
     }
@@ -161,12 +161,12 @@ public boolean closesConnections() {
     }
 
     /// Whether a serving server at `own` lacks txns of a server at `other`. Until the first write after an election, a
-/// ZooKeeper leader reports the start of its epoch, while its followers may report their last txn.
-public static boolean isBehind(Zxid own, Zxid other) {
- return other.isAfter(own) && !other.isEpochStart();
-}
+    /// ZooKeeper leader reports the start of its epoch, while its followers may report their last txn.
+    public static boolean isBehind(Zxid own, Zxid other) {
+        return other.isAfter(own) && !other.isEpochStart();
+    }
 
-public String name() {
+    public String name() {
         return address.toString();
     }
 

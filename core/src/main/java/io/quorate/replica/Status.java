@@ -42,30 +42,50 @@ public record Status(
         boolean holding,
         List<ServerId> inSync,
         Rejoining rejoining,
-        MemoryUse memory, boolean isDedicatedLeader) {
+        MemoryUse memory,
+        boolean isDedicatedLeader) {
 
     /// The status of any server but a dedicated leader.
     public Status(
-        ServerState state,
-        String phase,
-        boolean serving,
-        boolean readOnly,
-        boolean standalone,
-        @Nullable ServerId leader,
-        @Nullable ServerId master,
-        long epoch,
-        Zxid zxid,
-        Counts counts,
-        Learners learners,
-        int outstandingProposals,
-        EnsembleConfig config,
-        PastDigests pastDigests,
-        boolean holding,
-        List<ServerId> inSync,
-        Rejoining rejoining,
-        MemoryUse memory) {
- this(state, phase, serving, readOnly, standalone, leader, master, epoch, zxid, counts, learners, outstandingProposals, config, pastDigests, holding, inSync, rejoining, memory, false);
-}
+            ServerState state,
+            String phase,
+            boolean serving,
+            boolean readOnly,
+            boolean standalone,
+            @Nullable ServerId leader,
+            @Nullable ServerId master,
+            long epoch,
+            Zxid zxid,
+            Counts counts,
+            Learners learners,
+            int outstandingProposals,
+            EnsembleConfig config,
+            PastDigests pastDigests,
+            boolean holding,
+            List<ServerId> inSync,
+            Rejoining rejoining,
+            MemoryUse memory) {
+        this(
+                state,
+                phase,
+                serving,
+                readOnly,
+                standalone,
+                leader,
+                master,
+                epoch,
+                zxid,
+                counts,
+                learners,
+                outstandingProposals,
+                config,
+                pastDigests,
+                holding,
+                inSync,
+                rejoining,
+                memory,
+                false);
+    }
 
     /// A status without held clients, and without knowledge of the other voters.
     public Status(

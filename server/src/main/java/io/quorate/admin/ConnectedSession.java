@@ -48,7 +48,10 @@ public record ConnectedSession(
     }
 
     public static String reply(List<ConnectedSession> sessions, boolean withIds) {
-        List<Fields> reported = sessions.stream().limit(MAX_REPORTED).map(one -> one.fields(withIds)).toList();
+        List<Fields> reported = sessions.stream()
+                .limit(MAX_REPORTED)
+                .map(one -> one.fields(withIds))
+                .toList();
         return Json.line(new Fields().with("sessions", reported)) + "\n";
     }
 

@@ -1,10 +1,9 @@
 package io.quorate.doctor;
 
-import io.quorate.conditions.DedicatedLeader;
-
 import io.quorate.client.ServerAddress;
 import io.quorate.command.Sentences;
 import io.quorate.conditions.ConditionQuery;
+import io.quorate.conditions.DedicatedLeader;
 import io.quorate.doctor.checks.ByteSize;
 import io.quorate.doctor.checks.ClockCheck;
 import io.quorate.doctor.checks.ConditionFindings;
@@ -68,10 +67,11 @@ record Doctor(Findings findings, List<String> summary) {
             }
         }
         if (!addresses.isEmpty()) {
-            List<RunningServer> servers =
-                    ApacheAdminServer.withDigests(DedicatedLeader.identify(RunningServer.ask(addresses, probe), probe), configurations).stream()
-                            .map(server -> new ConditionQuery().ask(server, probe))
-                            .toList();
+            List<RunningServer> servers = ApacheAdminServer.withDigests(
+                            DedicatedLeader.identify(RunningServer.ask(addresses, probe), probe), configurations)
+                    .stream()
+                    .map(server -> new ConditionQuery().ask(server, probe))
+                    .toList();
             RunningEnsembleCheck.check(servers, configurations, findings);
             servers.forEach(server -> ConditionFindings.add(server, findings));
             VulnerabilityCheck.check(servers, ZooKeeperVulnerabilities.read(), findings);

@@ -1,17 +1,7 @@
 package io.quorate.ensemble;
 
-import io.quorate.admin.conditions.ConditionKind;
-
-import io.quorate.model.ServerId;
-
-import java.util.List;
-
 import io.quorate.admin.conditions.ConditionJson;
-
-import io.quorate.probe.ClosedException;
-
-import io.quorate.conditions.ConditionQuery;
-
+import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.client.Client;
 import io.quorate.client.ConnectionState;
 import io.quorate.client.Failure;
@@ -19,14 +9,18 @@ import io.quorate.client.RequestException;
 import io.quorate.client.ServerAddress;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.Credentials;
+import io.quorate.conditions.ConditionQuery;
+import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.ZnodePath;
+import io.quorate.probe.ClosedException;
 import io.quorate.probe.RunningServer;
 import io.quorate.zab.quorum.ConfigLines;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.MalformedConfigException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// What one client port shows.
@@ -121,26 +115,29 @@ record Contact(
     }
 
     /// A dedicated leader opens no session. It counts for a quorum if a follower has completed a `sync` through it.
-///
-/// @param leader was asked after `all`, so a former leader has a lower zxid than the followers
-static Contact ofDedicatedLeader(RunningServer leader, List<Contact> all) {
- List<RunningServer> followers = all.stream().filter(Contact::isInSync).map(Contact::server).toList();
- boolean flushes = !followers.isEmpty()
-   && leader.zxid().map(RunningServer.highestZxid(followers)::isAtMost).orElse(true)
-   && !ConditionQuery.reports(leader, ConditionKind.DISK_STALLED);
- return new Contact(leader, SessionId.NONE, null, "", flushes);
-}
+    ///
+    /// @param leader was asked after `all`, so a former leader has a lower zxid than the followers
+    static Contact ofDedicatedLeader(RunningServer leader, List<Contact> all) {
+        List<RunningServer> followers =
+                all.stream().filter(Contact::isInSync).map(Contact::server).toList();
+        boolean flushes = !followers.isEmpty()
+                && leader.zxid()
+                        .map(RunningServer.highestZxid(followers)::isAtMost)
+                        .orElse(true)
+                && !ConditionQuery.reports(leader, ConditionKind.DISK_STALLED);
+        return new Contact(leader, SessionId.NONE, null, "", flushes);
+    }
 
-ServerAddress address() {
+    ServerAddress address() {
         return server.address();
     }
 
     /// A dedicated leader reports this of itself as soon as its disk falls behind.
-boolean reportsOutOfSync(ServerId voter) {
- return ConditionJson.votersOutOfSync(server.reply(ConditionJson.WORD)).contains(voter.toString());
-}
+    boolean reportsOutOfSync(ServerId voter) {
+        return ConditionJson.votersOutOfSync(server.reply(ConditionJson.WORD)).contains(voter.toString());
+    }
 
-boolean isInSync() {
+    boolean isInSync() {
         return config != null;
     }
 
@@ -153,12 +150,14 @@ boolean isInSync() {
             return "completes no flush within " + TIMEOUT_MILLIS / 1000 + " s";
         }
         if (server.isDedicatedLeader()) {
- return ConditionQuery.reports(server, ConditionKind.DISK_STALLED) ? "completes no flush" : "leads with leaderServes=no, and none of its followers was found";
-}
-if (server.closesConnections()) {
- return ClosedException.REASON + " (see maxClientCnxns)";
-}
-if (!server.answersAtAll()) {
+            return ConditionQuery.reports(server, ConditionKind.DISK_STALLED)
+                    ? "completes no flush"
+                    : "leads with leaderServes=no, and none of its followers was found";
+        }
+        if (server.closesConnections()) {
+            return ClosedException.REASON + " (see maxClientCnxns)";
+        }
+        if (!server.answersAtAll()) {
             return "does not reply";
         }
         if (server.is("standalone")) {

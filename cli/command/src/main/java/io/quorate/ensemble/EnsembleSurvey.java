@@ -1,17 +1,14 @@
 package io.quorate.ensemble;
 
-import io.quorate.conditions.DedicatedLeader;
-
-import io.quorate.probe.Probe;
-
-import io.quorate.probe.RunningServer;
-
 import io.quorate.client.ServerAddress;
 import io.quorate.command.Sentences;
+import io.quorate.conditions.DedicatedLeader;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.probe.Concurrently;
 import io.quorate.probe.Hosts;
+import io.quorate.probe.Probe;
+import io.quorate.probe.RunningServer;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.Member;
 import java.util.ArrayList;
@@ -48,19 +45,22 @@ record EnsembleSurvey(List<Contact> contacts, @Nullable EnsembleConfig config) {
             contacts.addAll(contact(LocalServers.peersOf(given), sessions));
         }
         contacts.addAll(contact(of(contacts).missingAddresses(), sessions));
-return of(contacts).withDedicatedLeader(sessions.probe());
-}
+        return of(contacts).withDedicatedLeader(sessions.probe());
+    }
 
-private EnsembleSurvey withDedicatedLeader(Probe probe) {
- List<RunningServer> servers = DedicatedLeader.identify(contacts.stream().map(Contact::server).toList(), probe, follower -> config == null ? 0 : config.voters());
- List<Contact> completed = new ArrayList<>(contacts);
- for (int i = 0; i < servers.size(); i++) {
-  if (servers.get(i).isDedicatedLeader()) {
-   completed.set(i, Contact.ofDedicatedLeader(servers.get(i), contacts));
-  }
- }
- return new EnsembleSurvey(completed, config);
-}
+    private EnsembleSurvey withDedicatedLeader(Probe probe) {
+        List<RunningServer> servers = DedicatedLeader.identify(
+                contacts.stream().map(Contact::server).toList(),
+                probe,
+                follower -> config == null ? 0 : config.voters());
+        List<Contact> completed = new ArrayList<>(contacts);
+        for (int i = 0; i < servers.size(); i++) {
+            if (servers.get(i).isDedicatedLeader()) {
+                completed.set(i, Contact.ofDedicatedLeader(servers.get(i), contacts));
+            }
+        }
+        return new EnsembleSurvey(completed, config);
+    }
 
     private static List<Contact> contact(Collection<ServerAddress> addresses, ServerSessions sessions)
             throws InterruptedException {
@@ -220,7 +220,9 @@ private EnsembleSurvey withDedicatedLeader(Probe probe) {
         return members().stream()
                 .filter(Member::votes)
                 .map(Member::server)
-                .filter(id -> contactOf(id).filter(contact -> contact.flushes() && !contact.reportsOutOfSync(id)).isPresent())
+                .filter(id -> contactOf(id)
+                        .filter(contact -> contact.flushes() && !contact.reportsOutOfSync(id))
+                        .isPresent())
                 .toList();
     }
 
@@ -228,7 +230,9 @@ private EnsembleSurvey withDedicatedLeader(Probe probe) {
     Optional<Contact> leader() {
         return contacts.stream()
                 .filter(contact -> contact.server().is("leader"))
-                .filter(contact -> contact.isInSync() || contact.flushes() || !contact.obstacle().isEmpty())
+                .filter(contact -> contact.isInSync()
+                        || contact.flushes()
+                        || !contact.obstacle().isEmpty())
                 .findFirst();
     }
 

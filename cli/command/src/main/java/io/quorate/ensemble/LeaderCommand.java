@@ -119,9 +119,13 @@ public final class LeaderCommand extends Subcommand {
 
     private static AdminClient findAdminPort(AdminAccess access, EnsembleSurvey survey) {
         return access.find(survey.contacts().stream()
-                .filter(contact -> contact.isInSync() || contact.flushes() ? contact.server().isQuorate()
+                .filter(contact -> contact.isInSync() || contact.flushes()
+                        ? contact.server().isQuorate()
                         : !contact.obstacle().isEmpty())
-                .map(contact -> new AdminAccess.Candidate(contact.address(), id -> contact.session().isMadeBy(id) || survey.idOf(contact).equals(Optional.of(id))))
+                .map(contact -> new AdminAccess.Candidate(
+                        contact.address(),
+                        id -> contact.session().isMadeBy(id)
+                                || survey.idOf(contact).equals(Optional.of(id))))
                 .toList());
     }
 }

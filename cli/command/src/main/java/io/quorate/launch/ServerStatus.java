@@ -1,8 +1,7 @@
 package io.quorate.launch;
 
-import io.quorate.probe.ClosedException;
-
 import io.quorate.model.Zxid;
+import io.quorate.probe.ClosedException;
 import io.quorate.probe.RunningServer;
 import java.util.Locale;
 import java.util.Optional;
@@ -64,9 +63,9 @@ record ServerStatus(State state, OptionalLong epoch, Optional<Zxid> zxid, Option
             return of(State.REFUSED, server.silence());
         }
         if (server.closesConnections()) {
-return of(State.UNKNOWN, ClosedException.REASON);
-}
-if (!server.answersAtAll()) {
+            return of(State.UNKNOWN, ClosedException.REASON);
+        }
+        if (!server.answersAtAll()) {
             return of(State.DOWN, server.silence().toLowerCase(Locale.ROOT));
         }
         if (!server.allows("srvr")) {

@@ -1,7 +1,5 @@
 package io.quorate.launch;
 
-import io.quorate.conditions.DedicatedLeader;
-
 import io.quorate.admin.conditions.ConditionJson;
 import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.client.ServerAddress;
@@ -11,6 +9,7 @@ import io.quorate.command.PrintableText;
 import io.quorate.command.ServerOption;
 import io.quorate.command.Subcommand;
 import io.quorate.conditions.ConditionQuery;
+import io.quorate.conditions.DedicatedLeader;
 import io.quorate.ensemble.ServerName;
 import io.quorate.ensemble.ServerSessions;
 import io.quorate.ensemble.StopCheck;
@@ -95,10 +94,10 @@ public final class StatusCommand extends Subcommand {
     }
 
     private static List<RunningServer> ask(List<ServerAddress> addresses, Probe probe) throws InterruptedException {
- return DedicatedLeader.identify(RunningServer.askBriefly(addresses, probe), probe);
-}
+        return DedicatedLeader.identify(RunningServer.askBriefly(addresses, probe), probe);
+    }
 
-/// What the servers without a leader wait for.
+    /// What the servers without a leader wait for.
     private void printAdvice(List<RunningServer> replies, Probe probe) {
         ConditionQuery conditions = new ConditionQuery();
         replies.stream()
@@ -148,8 +147,11 @@ public final class StatusCommand extends Subcommand {
         for (int round = 1; ; round++) {
             String missing =
                     names(replies, status -> !status.state().serving() && status.state() != ServerStatus.State.REFUSED);
-            String behind =
-                    names(replies, status -> status.zxid().filter(zxid -> RunningServer.isBehind(zxid, wanted)).isPresent());
+            String behind = names(
+                    replies,
+                    status -> status.zxid()
+                            .filter(zxid -> RunningServer.isBehind(zxid, wanted))
+                            .isPresent());
             if (!missing.isEmpty()) {
                 warn("Not serving: " + missing);
                 return false;

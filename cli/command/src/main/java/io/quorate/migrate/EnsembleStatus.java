@@ -1,7 +1,6 @@
 package io.quorate.migrate;
 
 import io.quorate.conditions.DedicatedLeader;
-
 import io.quorate.installation.ApacheAdminServer;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.migrate.MigrationPlan.Planned;
@@ -19,7 +18,8 @@ import java.util.OptionalDouble;
 record EnsembleStatus(List<Planned> planned, List<RunningServer> servers) {
     /// Blocks until all have replied or timed out.
     static EnsembleStatus ask(MigrationPlan plan, Probe probe) throws InterruptedException {
-        return new EnsembleStatus(plan.servers(), DedicatedLeader.identify(RunningServer.ask(plan.addresses(), probe), probe));
+        return new EnsembleStatus(
+                plan.servers(), DedicatedLeader.identify(RunningServer.ask(plan.addresses(), probe), probe));
     }
 
     RunningServer of(Planned server) {
@@ -66,7 +66,9 @@ record EnsembleStatus(List<Planned> planned, List<RunningServer> servers) {
     /// Whether this server has all txns up to `zxid`.
     boolean has(Planned server, Zxid zxid) {
         // The first zxid of an epoch belongs to no txn, and only the leader reports it.
-        return zxid.isEpochStart() || of(server).isDedicatedLeader() || of(server).zxid().map(zxid::isAtMost).orElse(false);
+        return zxid.isEpochStart()
+                || of(server).isDedicatedLeader()
+                || of(server).zxid().map(zxid::isAtMost).orElse(false);
     }
 
     /// The same, with the digests from the admin ports of Apache's servers.

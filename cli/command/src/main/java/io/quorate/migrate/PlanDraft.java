@@ -1,9 +1,8 @@
 package io.quorate.migrate;
 
-import io.quorate.conditions.DedicatedLeader;
-
 import io.quorate.client.ServerAddress;
 import io.quorate.command.CommandException;
+import io.quorate.conditions.DedicatedLeader;
 import io.quorate.migrate.MigrationPlan.Planned;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;

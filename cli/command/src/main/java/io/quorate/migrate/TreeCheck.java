@@ -49,7 +49,9 @@ final class TreeCheck {
     static void examine(EnsembleStatus ensemble, ClientConfiguration configuration, Findings findings)
             throws InterruptedException {
         for (Planned server : ensemble.planned()) {
-            if (ensemble.of(server).isServing() && !ensemble.of(server).isDedicatedLeader() && !Direction.BACK.isDone(ensemble.of(server))) {
+            if (ensemble.of(server).isServing()
+                    && !ensemble.of(server).isDedicatedLeader()
+                    && !Direction.BACK.isDone(ensemble.of(server))) {
                 examine(server.address().toString(), configuration, ZooKeeperLimits.MAX_DEPTH, findings);
                 return;
             }

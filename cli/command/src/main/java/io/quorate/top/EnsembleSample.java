@@ -46,12 +46,13 @@ record EnsembleSample(long nanos, List<RunningServer> servers) {
     private List<Cell> row(int index, Zxid highest, @Nullable EnsembleSample before) {
         RunningServer server = servers.get(index);
         if (!server.isServing()) {
-            return List.of(Cell.of(server.name()), Cell.of(server.answersAtAll() ? "serves no clients" : server.silence()));
+            return List.of(
+                    Cell.of(server.name()), Cell.of(server.answersAtAll() ? "serves no clients" : server.silence()));
         }
         Reading from = before == null ? null : new Reading(before.servers.get(index), before.nanos);
         Activity activity = new Activity(from, new Reading(server, nanos));
         Zxid zxid = activity.to().zxid();
-String behind = zxid.epoch() == highest.epoch() ? Long.toString(highest.value() - zxid.value()) : "an epoch";
+        String behind = zxid.epoch() == highest.epoch() ? Long.toString(highest.value() - zxid.value()) : "an epoch";
         return List.of(
                 Cell.of(server.name()),
                 Cell.of(server.mode().orElse("-")),

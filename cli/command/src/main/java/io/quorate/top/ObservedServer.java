@@ -116,9 +116,9 @@ final class ObservedServer {
             return Health.REFUSED;
         }
         if (server.closesConnections()) {
-return Health.NO_REPLY;
-}
-if (!server.answersAtAll()) {
+            return Health.NO_REPLY;
+        }
+        if (!server.answersAtAll()) {
             return server.timedOut() ? Health.NO_REPLY : Health.DOWN;
         }
         return server.isServing() ? Health.SERVING : Health.NOT_SERVING;
@@ -142,7 +142,10 @@ if (!server.answersAtAll()) {
         return switch (health(nanos)) {
             case SERVING -> "";
             case ASKED -> "waiting for the first reply";
-            case NO_REPLY -> last != null && last.server().closesConnections() ? "closes connections: see maxClientCnxns" : "no reply for " + silentFor(nanos);
+            case NO_REPLY ->
+                last != null && last.server().closesConnections()
+                        ? "closes connections: see maxClientCnxns"
+                        : "no reply for " + silentFor(nanos);
             case DOWN -> last == null ? "" : cut(last.server().silence()) + ", for " + silentFor(nanos);
             case REFUSED -> last == null ? "" : last.server().silence() + "; see --client-configuration";
             case NOT_SERVING -> last == null ? "" : notServing(last.server());

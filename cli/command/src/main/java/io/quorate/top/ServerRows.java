@@ -80,9 +80,9 @@ final class ServerRows {
 
     static Cell behind(Zxid zxid, Zxid highest) {
         if (!RunningServer.isBehind(zxid, highest)) {
-return Cell.count(0);
-}
-double txns = (double) (highest.value() - zxid.value());
+            return Cell.count(0);
+        }
+        double txns = (double) (highest.value() - zxid.value());
         return zxid.epoch() == highest.epoch() ? Cell.count(txns) : new Cell("epoch", txns, Tone.PLAIN);
     }
 

@@ -1,11 +1,10 @@
 package io.quorate.doctor;
 
-import io.quorate.launch.StatusCommand;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.command.CommandRun;
 import io.quorate.command.ThreeServers;
+import io.quorate.launch.StatusCommand;
 import io.quorate.top.TopCommand;
 import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
@@ -49,17 +48,27 @@ final class LiveConditionsTest {
 
     @Test
     void aDedicatedLeaderIsHealthyAndCountsForTheQuorum() throws Exception {
-        try (ThreeServers servers = new ThreeServers(directory, "leaderServes=no").withDefaultAccess().start().awaitInSync()) {
+        try (ThreeServers servers = new ThreeServers(directory, "leaderServes=no")
+                .withDefaultAccess()
+                .start()
+                .awaitInSync()) {
             String all = "--server=" + servers.connectString();
             int follower = servers.leader() % 3 + 1;
             int other = follower % 3 + 1;
 
-            assertThat(CommandRun.of(new DoctorCommand(), all).out()).contains(servers.address() + ": leader").doesNotContain("ERROR");
-            assertThat(CommandRun.of(new StatusCommand(), all, "--all").succeeded()).contains("LEADING");
-            assertThat(CommandRun.of(new StatusCommand(), all, "--can-stop", follower).succeeded()).startsWith("Yes");
+            assertThat(CommandRun.of(new DoctorCommand(), all).out())
+                    .contains(servers.address() + ": leader")
+                    .doesNotContain("ERROR");
+            assertThat(CommandRun.of(new StatusCommand(), all, "--all").succeeded())
+                    .contains("LEADING");
+            assertThat(CommandRun.of(new StatusCommand(), all, "--can-stop", follower)
+                            .succeeded())
+                    .startsWith("Yes");
 
             servers.stop(other);
-            assertThat(CommandRun.of(new StatusCommand(), all, "--can-stop", follower).exitCode()).isEqualTo(1);
+            assertThat(CommandRun.of(new StatusCommand(), all, "--can-stop", follower)
+                            .exitCode())
+                    .isEqualTo(1);
         }
     }
 }

@@ -95,11 +95,13 @@ final class RunningFindingsTest {
     }
 
     @Test
-void followersShowThatASilentLeaderLeads() {
- assertThat(found(down(1), follower(2), follower(3))).containsExactly("ERROR zk1:2181: It does not answer: refused.");
-}
+    void followersShowThatASilentLeaderLeads() {
+        assertThat(found(down(1), follower(2), follower(3)))
+                .containsExactly("ERROR zk1:2181: It does not answer: refused.");
+    }
 
-@Test void twoLeadersAreAnError() {
+    @Test
+    void twoLeadersAreAnError() {
         assertThat(found(leader(), server(2, "leader", "0x100000005"), follower(3)))
                 .anySatisfy(like("ERROR zk1:2181, zk2:2181: There are 2 leaders*"));
     }
@@ -119,7 +121,8 @@ void followersShowThatASilentLeaderLeads() {
         Findings findings = new Findings();
         RunningEnsembleCheck.check(List.of(server(1, "", "", looking), down(2), down(3)), List.of(), findings);
         assertThat(findings.all().toString())
-                .contains("Only 1 of these 3 servers runs. Start the others", "#the-majority-is-lost").doesNotContain("election", "recover");
+                .contains("Only 1 of these 3 servers runs. Start the others", "#the-majority-is-lost")
+                .doesNotContain("election", "recover");
     }
 
     private static RunningServer reporting(RunningServer server, ConditionKind... kinds) {

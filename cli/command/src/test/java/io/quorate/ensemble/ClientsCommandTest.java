@@ -59,8 +59,10 @@ final class ClientsCommandTest {
 
             assertThat(clients(servers, "limit digset:app 5 " + first).refused())
                     .contains("no authentication scheme digset");
-            assertThat(clients(servers, "refuse digest:me --for 1h --yes --auth me:secret " + first).refused()).contains("your own login");
-for (String invalid : List.of(
+            assertThat(clients(servers, "refuse digest:me --for 1h --yes --auth me:secret " + first)
+                            .refused())
+                    .contains("your own login");
+            for (String invalid : List.of(
                     "ban x:y",
                     "limit x:y",
                     "limit x:y 0",

@@ -61,7 +61,7 @@ public final class ConditionQuery {
             String reply = probe.ask(server.address(), ConditionJson.WORD, TIMEOUT_MILLIS);
             if (ConditionJson.parse(reply).isPresent()) {
                 Map<String, String> replies = ConditionJson.repliesOfDedicatedLeader(reply);
-return (replies.isEmpty() ? server : server.asDedicatedLeader(replies)).with(ConditionJson.WORD, reply);
+                return (replies.isEmpty() ? server : server.asDedicatedLeader(replies)).with(ConditionJson.WORD, reply);
             }
         } catch (SocketTimeoutException ignored) {
             // It is busy, and may well know the word.

@@ -28,14 +28,17 @@ record ClientsPage(LiveServerStats stats, VisitorSessions visitors, RuleStore ru
         boolean onlyTls = !stats.hasPlainPort();
         ServerLoad own = ServerLoad.of(ServerAddress.parse(stats.clientAddress()), LoadReport.of(stats));
         EnsembleLoad.Query query = (address, tls) -> ServerLoad.ask(address, tls ? secure.current() : Probe.PLAIN);
-        List<ServerLoad> servers = EnsembleLoad.complete(List.of(own), onlyTls, query).servers();
+        List<ServerLoad> servers =
+                EnsembleLoad.complete(List.of(own), onlyTls, query).servers();
         return new EnsembleLoad(servers.stream().map(this::identified).toList()).fields();
     }
 
     /// See [EnsemblePage#identified].
     private ServerLoad identified(ServerLoad server) {
         Long id = server.id();
-        return server.state() == ServerLoad.State.NOT_SERVING && id != null && EnsemblePage.isWorkingLeader(id, stats.status())
+        return server.state() == ServerLoad.State.NOT_SERVING
+                        && id != null
+                        && EnsemblePage.isWorkingLeader(id, stats.status())
                 ? new ServerLoad(id, server.address(), ServerLoad.State.DEDICATED_LEADER, null)
                 : server;
     }

@@ -18,7 +18,9 @@ enum PeerProblem {
 
     /// For a reply that does not have the expected content.
     static PeerProblem ofReply(String reply) {
-        return FourLetterWord.isNotAllowed(reply) ? NOT_WHITELISTED : FourLetterWord.isNotServing(reply) ? NOT_SERVING : NO_REPLY;
+        return FourLetterWord.isNotAllowed(reply)
+                ? NOT_WHITELISTED
+                : FourLetterWord.isNotServing(reply) ? NOT_SERVING : NO_REPLY;
     }
 
     String jsonName() {

@@ -35,7 +35,8 @@ record PeerSamples(PeerWords peers) {
             return missing(PeerProblem.ofReply(reply));
         }
         try {
-            boolean hasSamples = Json.fields(reply.getBytes(StandardCharsets.UTF_8)).containsKey("samples");
+            boolean hasSamples =
+                    Json.fields(reply.getBytes(StandardCharsets.UTF_8)).containsKey("samples");
             return hasSamples ? reply : missing(PeerProblem.NO_CONSOLE);
         } catch (IOException ignored) {
             // The reply was cut off.

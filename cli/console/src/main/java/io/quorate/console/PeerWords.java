@@ -61,7 +61,9 @@ final class PeerWords {
 
     /// Blocks until the server has replied or timed out; empty if its client port is unknown.
     Optional<Contacted> contact(ServerStats.Peer peer) {
-        return Optional.ofNullable(EnsemblePage.address(peer)).or(() -> usualPort(peer)).map(port -> contactAt(port, peer));
+        return Optional.ofNullable(EnsemblePage.address(peer))
+                .or(() -> usualPort(peer))
+                .map(port -> contactAt(port, peer));
     }
 
     private Contacted contactAt(Port port, ServerStats.Peer peer) {
@@ -84,7 +86,8 @@ final class PeerWords {
         }
         ServerAddress address = new ServerAddress(peer.host(), port);
         boolean sharesHost = stats.peers().stream()
-                .anyMatch(other -> other.id() != peer.id() && Hosts.areSame(address, new ServerAddress(other.host(), port)));
+                .anyMatch(other ->
+                        other.id() != peer.id() && Hosts.areSame(address, new ServerAddress(other.host(), port)));
         return sharesHost ? Optional.empty() : Optional.of(new Port(address, tls));
     }
 }

@@ -13,7 +13,9 @@ final class PercentEncoding {
     static String decode(String path) {
         return path.indexOf('%') < 0
                 ? path
-                : Stream.of(path.split("/", -1)).map(PercentEncoding::decodeName).collect(Collectors.joining("/"));
+                : Stream.of(path.split("/", -1))
+                        .map(PercentEncoding::decodeName)
+                        .collect(Collectors.joining("/"));
     }
 
     private static String decodeName(String name) {

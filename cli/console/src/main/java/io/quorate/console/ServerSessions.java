@@ -13,7 +13,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param listed whether `sessions` has all of them
 /// @param problem why some are unknown, or lack their details
-record ServerSessions(long server, List<ConnectedSession> sessions, boolean listed, @Nullable PeerProblem problem) {
+record ServerSessions(
+        long server,
+        List<ConnectedSession> sessions,
+        boolean listed,
+        @Nullable PeerProblem problem) {
     static ServerSessions of(long server, List<ConnectedSession> sessions) {
         return new ServerSessions(server, sessions, true, null);
     }
@@ -47,8 +51,8 @@ record ServerSessions(long server, List<ConnectedSession> sessions, boolean list
         if (reply.isEmpty() || FourLetterWord.isNotServing(reply)) {
             return missing(server, PeerProblem.ofReply(reply));
         }
-        Stream<ConnectedSession> sessions =
-                ConnectionLine.in(reply).flatMap(line -> ConnectedSession.ofCons(line.address(), line.fields()).stream());
+        Stream<ConnectedSession> sessions = ConnectionLine.in(reply)
+                .flatMap(line -> ConnectedSession.ofCons(line.address(), line.fields()).stream());
         return bounded(server, sessions, problem);
     }
 

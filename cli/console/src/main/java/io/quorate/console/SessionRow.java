@@ -23,7 +23,11 @@ import org.jspecify.annotations.Nullable;
 /// @param connection null if no server has reported one
 /// @param watches their paths, which are known only for the clients of this server
 record SessionRow(
-        SessionId id, long server, @Nullable ConnectedSession connection, List<String> ephemerals, List<String> watches) {
+        SessionId id,
+        long server,
+        @Nullable ConnectedSession connection,
+        List<String> ephemerals,
+        List<String> watches) {
     private static final int MAX_PATHS = 20;
 
     /// The server that opened a session has its id in the first byte.
@@ -34,27 +38,32 @@ record SessionRow(
     static List<SessionRow> join(SessionsAndWatches survey, ServerSessions own, List<ServerSessions> others) {
         Map<SessionId, List<String>> watches = new HashMap<>();
         for (SessionsAndWatches.Watch watch : survey.watches()) {
-            watches.computeIfAbsent(watch.session(), ignored -> new ArrayList<>()).add(watch.path());
+            watches.computeIfAbsent(watch.session(), ignored -> new ArrayList<>())
+                    .add(watch.path());
         }
         Map<SessionId, List<String>> ephemerals = survey.ephemerals();
         Map<Long, SessionId> owners = new HashMap<>();
         ephemerals.keySet().forEach(id -> owners.put(ConnectedSession.ephemeralZxidOf(id, survey.tree()), id));
         Map<SessionId, SessionRow> known = new HashMap<>();
         // Local sessions are not in the tree.
-        Stream.concat(survey.timeouts().keySet().stream(), own.sessions().stream().map(ConnectedSession::id))
+        Stream.concat(
+                        survey.timeouts().keySet().stream(),
+                        own.sessions().stream().map(ConnectedSession::id))
                 .map(id -> new SessionRow(
                         id, 0, null, ephemerals.getOrDefault(id, List.of()), watches.getOrDefault(id, List.of())))
                 .forEach(row -> known.put(row.id(), row));
         List<SessionRow> rows = new ArrayList<>();
         // A client that has just moved is in two reports. That of this server is the newest.
-        for (ServerSessions server : Stream.concat(others.stream(), Stream.of(own)).toList()) {
+        for (ServerSessions server :
+                Stream.concat(others.stream(), Stream.of(own)).toList()) {
             for (ConnectedSession one : server.sessions()) {
                 boolean withheld = one.id().equals(SessionId.NONE);
                 SessionRow row = known.get(withheld ? owners.getOrDefault(one.ephemeralZxid(), one.id()) : one.id());
                 if (row == null) {
                     rows.add(new SessionRow(SessionId.NONE, server.server(), one, List.of(), List.of()));
                 } else {
-                    known.put(row.id(), new SessionRow(row.id(), server.server(), one, row.ephemerals(), row.watches()));
+                    known.put(
+                            row.id(), new SessionRow(row.id(), server.server(), one, row.ephemerals(), row.watches()));
                 }
             }
         }
@@ -71,7 +80,9 @@ record SessionRow(
             case "watches" -> Comparator.comparingLong(row -> -row.watchCount());
             default -> Comparator.comparingInt(ignored -> 0);
         };
-        return first.thenComparing(row -> !row.hasId()).thenComparing(SessionRow::id).thenComparing(SessionRow::address);
+        return first.thenComparing(row -> !row.hasId())
+                .thenComparing(SessionRow::id)
+                .thenComparing(SessionRow::address);
     }
 
     boolean hasId() {
@@ -94,7 +105,8 @@ record SessionRow(
     boolean belongsTo(String client) {
         return details()
                 .map(details -> details.client().equals(client))
-                .orElseGet(() -> ClientNames.ofAddress(address().replaceAll("[\\[\\]]|:\\d+$", "")).equals(client));
+                .orElseGet(() -> ClientNames.ofAddress(address().replaceAll("[\\[\\]]|:\\d+$", ""))
+                        .equals(client));
     }
 
     /// @param search in lower case
@@ -103,7 +115,9 @@ record SessionRow(
         return search.isEmpty()
                 || (hasId() && found.test(id.toString()))
                 || found.test(address())
-                || details().stream().flatMap(details -> details.logins().stream()).anyMatch(found)
+                || details().stream()
+                        .flatMap(details -> details.logins().stream())
+                        .anyMatch(found)
                 || Stream.concat(ephemerals.stream(), watches.stream())
                         .anyMatch(path -> found.test(path) || found.test(PercentEncoding.decode(path)));
     }
@@ -118,7 +132,9 @@ record SessionRow(
     }
 
     private long watchCount() {
-        return watches.isEmpty() ? details().map(ConnectedSession.Details::watches).orElse(0L) : watches.size();
+        return watches.isEmpty()
+                ? details().map(ConnectedSession.Details::watches).orElse(0L)
+                : watches.size();
     }
 
     Fields fields() {
@@ -132,7 +148,9 @@ record SessionRow(
         if (connection == null) {
             return fields;
         }
-        details().ifPresent(details -> fields.with("encrypted", details.encrypted()).with("logins", details.logins()));
+        details()
+                .ifPresent(
+                        details -> fields.with("encrypted", details.encrypted()).with("logins", details.logins()));
         return fields.with("server", server)
                 .with("client", address())
                 .with("since", connection.sinceMillis())

@@ -39,7 +39,10 @@ record SessionsPage(ServerStats stats, PeerSessions peers) {
     }
 
     static Fields list(
-            SessionsAndWatches survey, ServerSessions own, List<ServerSessions> others, Map<String, String> parameters) {
+            SessionsAndWatches survey,
+            ServerSessions own,
+            List<ServerSessions> others,
+            Map<String, String> parameters) {
         List<SessionRow> all = SessionRow.join(survey, own, others);
         String search = parameters.getOrDefault("search", "").strip().toLowerCase(Locale.ROOT);
         String client = parameters.getOrDefault("client", "");
@@ -62,7 +65,9 @@ record SessionsPage(ServerStats stats, PeerSessions peers) {
                 .with("connected", own.sessions().size())
                 .with("found", found.size())
                 .with("servers", servers)
-                .with("sessions", found.stream().limit(MAX_ROWS).map(SessionRow::fields).toList());
+                .with(
+                        "sessions",
+                        found.stream().limit(MAX_ROWS).map(SessionRow::fields).toList());
     }
 
     private ServerSessions own() {

@@ -41,12 +41,14 @@ final class SessionsPageTest {
 
     private static ConnectedSession session(SessionId id, String login) {
         var details = new ConnectedSession.Details(login, List.of(login), false, 3);
-        return new ConnectedSession(id, ConnectedSession.ephemeralZxidOf(id, TREE), "10.0.0.7:4000", 5, 4000, 9, details);
+        return new ConnectedSession(
+                id, ConnectedSession.ephemeralZxidOf(id, TREE), "10.0.0.7:4000", 5, 4000, 9, details);
     }
 
     private static String page(ServerSessions other, Map<String, String> parameters) {
         var survey = new SessionsAndWatches(TREE, null, null, List.of());
-        return Json.line(SessionsPage.list(survey, ServerSessions.of(1, List.of()), List.of(other), parameters)).replace("\"", "");
+        return Json.line(SessionsPage.list(survey, ServerSessions.of(1, List.of()), List.of(other), parameters))
+                .replace("\"", "");
     }
 
     @Test
@@ -55,7 +57,8 @@ final class SessionsPageTest {
         assertThat(reply).doesNotContain(OWNER.toString(), READER.toString());
         ServerSessions other = ServerSessions.ask(2, null, _ -> reply);
         assertThat(page(other, Map.of())).contains("total:2,connected:0,found:2", "id:null");
-        assertThat(page(other, Map.of("client", "sasl:app"))).contains("found:1", "id:" + OWNER, "logins:[sasl:app],server:2");
+        assertThat(page(other, Map.of("client", "sasl:app")))
+                .contains("found:1", "id:" + OWNER, "logins:[sasl:app],server:2");
         for (String search : List.of("APP2", "a=b", "a%3Db", READER.toString())) {
             assertThat(page(other, Map.of("search", search))).as(search).contains("found:1");
         }

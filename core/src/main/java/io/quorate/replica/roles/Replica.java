@@ -357,7 +357,9 @@ public final class Replica {
                 role.inSync(),
                 context.standing().rejoining(role.isBroadcasting()),
                 context.memory().use(pipeline.memoryUse()),
- leading != null && !context.settings().service().leaderServes() && leading.leadership().phase() instanceof Serving);
+                leading != null
+                        && !context.settings().service().leaderServes()
+                        && leading.leadership().phase() instanceof Serving);
     }
 
     /// Lists all sessions and watches. This visits each of them, so it is much more expensive than {@link #status()}.

@@ -44,9 +44,12 @@ public record ClientCheck(Supplier<List<ClientLoad>> clients) implements Conditi
         long requests = heavy.stream()
                 .mapToLong(share -> (long) share.client().requests())
                 .sum();
-        double countedMicros = heavy.stream().mapToDouble(share -> share.client().costMicros() - share.client().replicaMicros()).sum();
-boolean isExpensive = Shares.sum(heavy) >= MIN_COST_MICROS && countedMicros >= MIN_COUNTED_MICROS;
-if (requests < MIN_REQUESTS_PER_SECOND && !isExpensive) {
+        double countedMicros = heavy.stream()
+                .mapToDouble(
+                        share -> share.client().costMicros() - share.client().replicaMicros())
+                .sum();
+        boolean isExpensive = Shares.sum(heavy) >= MIN_COST_MICROS && countedMicros >= MIN_COUNTED_MICROS;
+        if (requests < MIN_REQUESTS_PER_SECOND && !isExpensive) {
             return null;
         }
         return ConditionKind.CLIENT_LOAD

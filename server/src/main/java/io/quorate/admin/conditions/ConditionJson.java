@@ -95,18 +95,18 @@ public final class ConditionJson {
     }
 
     /// The replies in {@link #DEDICATED_LEADER}, by word; empty if `reply` lacks that field.
-public static Map<String, String> repliesOfDedicatedLeader(String reply) {
- try {
-  Map<?, ?> replies = field(JsonTree.parse(reply), DEDICATED_LEADER, Map.class);
-  Map<String, String> texts = new LinkedHashMap<>();
-  replies.forEach((word, text) -> texts.put(String.valueOf(word), String.valueOf(text)));
-  return texts;
- } catch (IOException ignored) {
-  return Map.of();
- }
-}
+    public static Map<String, String> repliesOfDedicatedLeader(String reply) {
+        try {
+            Map<?, ?> replies = field(JsonTree.parse(reply), DEDICATED_LEADER, Map.class);
+            Map<String, String> texts = new LinkedHashMap<>();
+            replies.forEach((word, text) -> texts.put(String.valueOf(word), String.valueOf(text)));
+            return texts;
+        } catch (IOException ignored) {
+            return Map.of();
+        }
+    }
 
-private static Condition condition(Object item) throws IOException {
+    private static Condition condition(Object item) throws IOException {
         Map<?, ?> templates = field(item, "templates", Map.class);
         return new Condition(
                 field(item, "kind", String.class),

@@ -33,8 +33,8 @@ public enum ConditionKind {
     CERTIFICATE_EXPIRING(WARNING, 0, 0),
     COUNTER_HIGH(WARNING, 0, 0),
     BACKUP_OLD(WARNING, 0, 0),
-CLIENT_REFUSED(WARNING, 0, 0),
-CLIENT_LIMITED(NOTE, 0, 0),
+    CLIENT_REFUSED(WARNING, 0, 0),
+    CLIENT_LIMITED(NOTE, 0, 0),
     DAMAGE_HEALED(NOTE, 0, 0),
     CLIENT_LOAD(NOTE, 3, 30),
     CLIENT_WATCHES(NOTE, 0, 30),
@@ -73,7 +73,8 @@ CLIENT_LIMITED(NOTE, 0, 0),
     public List<String> wordsWithDetail() {
         return switch (this) {
             case HEAP_FULL, HEAP_LOW, COUNTER_HIGH -> List.of("hotp", "dump", "wchc", "wchp");
-            case CLIENT_REFUSED, CLIENT_LIMITED, CLIENT_LOAD, CLIENT_WATCHES, CLIENT_EPHEMERALS -> List.of("cons", "load");
+            case CLIENT_REFUSED, CLIENT_LIMITED, CLIENT_LOAD, CLIENT_WATCHES, CLIENT_EPHEMERALS ->
+                List.of("cons", "load");
             default -> List.of("conf");
         };
     }

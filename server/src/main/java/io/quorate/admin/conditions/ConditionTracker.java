@@ -66,6 +66,7 @@ public final class ConditionTracker {
 
     /// How long an absent cause is remembered. Two short bursts with a long pause between them begin no condition.
     private static long memoryNanos(ConditionKind kind, Cause cause) {
-        return TimeUnit.SECONDS.toNanos(hasBegun(kind, cause) ? kind.endSeconds() : Math.min(kind.endSeconds(), kind.beginSeconds() / 2));
+        return TimeUnit.SECONDS.toNanos(
+                hasBegun(kind, cause) ? kind.endSeconds() : Math.min(kind.endSeconds(), kind.beginSeconds() / 2));
     }
 }

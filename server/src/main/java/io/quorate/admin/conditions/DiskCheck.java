@@ -65,7 +65,8 @@ public final class DiskCheck implements ConditionCheck {
                 disk.failure(Housekeeping.SNAPSHOT),
                 ConditionKind.SNAPSHOT_FAILED.with(
                         Sentence.of("The last snapshot has failed, so the txn log grows and a restart takes longer."),
-                        Sentence.of("Check the free space and the permissions of dataDir. The condition ends with the next snapshot.")));
+                        Sentence.of(
+                                "Check the free space and the permissions of dataDir. The condition ends with the next snapshot.")));
     }
 
     private @Nullable Condition purgeFailed() {
@@ -73,7 +74,8 @@ public final class DiskCheck implements ConditionCheck {
                 disk.failure(Housekeeping.PURGE),
                 ConditionKind.PURGE_FAILED.with(
                         Sentence.of("The last purge has failed, so old snapshots and logs fill the disk."),
-                        Sentence.of("Check the permissions of dataDir and dataLogDir. The condition ends with the next purge.")));
+                        Sentence.of(
+                                "Check the permissions of dataDir and dataLogDir. The condition ends with the next purge.")));
     }
 
     private @Nullable Condition damaged() {

@@ -90,7 +90,8 @@ public record EnsembleCheck(
             return ImpasseAdvice.of(impasse);
         }
         if (status.rejoining().lacksQuorum()) {
-            return Sentence.of("Too many voters have lost their data: see docs/troubleshooting.md#the-majority-is-lost.");
+            return Sentence.of(
+                    "Too many voters have lost their data: see docs/troubleshooting.md#the-majority-is-lost.");
         }
         if (status.rejoining().reason() == Rejoin.SUPERSEDED) {
             return Sentence.of(

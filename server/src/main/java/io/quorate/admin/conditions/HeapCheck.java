@@ -98,7 +98,9 @@ public final class HeapCheck implements ConditionCheck {
 
     private static Condition ofClients(ConditionKind kind, Sentence sentence) {
         return kind.with(
-                sentence, Sentence.of("Find the client with the most watches with quorate clients, and restart it. Or raise ZK_SERVER_HEAP."));
+                sentence,
+                Sentence.of(
+                        "Find the client with the most watches with quorate clients, and restart it. Or raise ZK_SERVER_HEAP."));
     }
 
     private static Sentence amount(MemoryUse use) {

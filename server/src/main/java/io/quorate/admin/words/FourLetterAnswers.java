@@ -75,13 +75,13 @@ public final class FourLetterAnswers implements FourLetterWords {
             "wchp",
             "wchs");
 
-    private static final Set<String> ANSWERED_ALWAYS =
-            Set.of(ConditionJson.WORD, "ruok", "envi", "gtmk", LAST_HOUR, SET_TRACE_MASK, "isro", FourLetters.TELNET_CLOSE);
+    private static final Set<String> ANSWERED_ALWAYS = Set.of(
+            ConditionJson.WORD, "ruok", "envi", "gtmk", LAST_HOUR, SET_TRACE_MASK, "isro", FourLetters.TELNET_CLOSE);
 
     /// What the tools need to know of a dedicated leader; see {@link ConditionJson#DEDICATED_LEADER}.
-private static final List<String> LEADER_WORDS = List.of("srvr", "conf", "mntr", "hash");
+    private static final List<String> LEADER_WORDS = List.of("srvr", "conf", "mntr", "hash");
 
-private volatile Set<String> allowed;
+    private volatile Set<String> allowed;
     private final ServerStats stats;
 
     /// @param allowed words, or `*` for all
@@ -118,12 +118,12 @@ private volatile Set<String> allowed;
         Status status = stats.status();
         if (!status.serving() && !status.readOnly() && !ANSWERED_ALWAYS.contains(word)) {
             return NOT_SERVING;
-}
-return reply(word, command, status, connections);
-}
+        }
+        return reply(word, command, status, connections);
+    }
 
-private String reply(String word, String command, Status status, Connections connections) {
-return switch (word) {
+    private String reply(String word, String command, Status status, Connections connections) {
+        return switch (word) {
             case "ruok" -> "imok";
             case "isro" -> status.readOnly() ? "ro" : status.serving() ? "rw" : "null";
             case "gtmk" -> Long.toString(stats.traceMask().get());
@@ -230,11 +230,13 @@ return switch (word) {
                     absent.stream().map(ServerId::value).toList());
         }
         if (status.isDedicatedLeader()) {
- Fields replies = new Fields();
- LEADER_WORDS.stream().filter(this::allows).forEach(word -> replies.with(word, reply(word, word, status, connections)));
- reply.with(ConditionJson.DEDICATED_LEADER, replies);
-}
-return Json.of(reply) + "\n";
+            Fields replies = new Fields();
+            LEADER_WORDS.stream()
+                    .filter(this::allows)
+                    .forEach(word -> replies.with(word, reply(word, word, status, connections)));
+            reply.with(ConditionJson.DEDICATED_LEADER, replies);
+        }
+        return Json.of(reply) + "\n";
     }
 
     /// Details need `cond` itself on the whitelist, or a word that shows the same sort of thing.

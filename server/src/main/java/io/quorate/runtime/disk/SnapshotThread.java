@@ -135,7 +135,7 @@ public final class SnapshotThread {
         return call(() -> {
             long began = System.nanoTime();
             SnapshotExport export = directory.export(tree);
-condition.succeeded(Housekeeping.SNAPSHOT);
+            condition.succeeded(Housekeeping.SNAPSHOT);
             recordSnapshot(tree, began);
             return export;
         });

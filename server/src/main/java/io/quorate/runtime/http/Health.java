@@ -33,11 +33,12 @@ final class Health {
     /// Whether clients can read and write here.
     boolean isReady() {
         return stats.status().serving() && isWorking();
-}
+    }
 
-/// Unlike {@link #isReady}, this includes a leader with `leaderServes=no`.
-boolean isWorking() {
-return stats.status().isActive() && !stats.isStopping()
+    /// Unlike {@link #isReady}, this includes a leader with `leaderServes=no`.
+    boolean isWorking() {
+        return stats.status().isActive()
+                && !stats.isStopping()
                 && !stats.diskCondition().isStalled();
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.runtime.loop;
 
-
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
 import io.quorate.metrics.TxnTimes.Stage;

@@ -1,9 +1,5 @@
 package io.quorate.runtime.monitoring;
 
-import io.quorate.replica.fairness.ClientRule;
-
-import io.quorate.admin.conditions.RuleCheck;
-
 import io.quorate.admin.conditions.BackupCheck;
 import io.quorate.admin.conditions.CertificateCheck;
 import io.quorate.admin.conditions.ClientCheck;
@@ -18,10 +14,12 @@ import io.quorate.admin.conditions.FlushCheck;
 import io.quorate.admin.conditions.HeapCheck;
 import io.quorate.admin.conditions.LostWritesCheck;
 import io.quorate.admin.conditions.RejoiningCheck;
+import io.quorate.admin.conditions.RuleCheck;
 import io.quorate.admin.conditions.Severity;
 import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
 import io.quorate.replica.Status;
+import io.quorate.replica.fairness.ClientRule;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.lifecycle.BackgroundTimer;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
@@ -110,7 +108,7 @@ public final class ConditionMonitor {
                         stats::backupAgeSeconds,
                         () -> stats.config().monitoring().warnings().backup()),
                 new ClientCheck(stats::clientLoads),
-new RuleCheck(() -> ClientRule.in(stats.appliedTree()), InstantSource.system()),
+                new RuleCheck(() -> ClientRule.in(stats.appliedTree()), InstantSource.system()),
                 new FlushCheck(stats.measurements(), System.nanoTime()),
                 new DigestMismatchCheck(stats.measurements()));
     }

@@ -22,7 +22,8 @@ final class ConnectedSessions {
     /// Waits for the replica thread.
     static List<ConnectedSession> of(LiveServerStats stats) {
         List<Connections.Row> rows = stats.connections().rows();
-        Map<SessionId, List<Identity>> identities = Objects.requireNonNullElse(stats.ask(Replica::identities), Map.of());
+        Map<SessionId, List<Identity>> identities =
+                Objects.requireNonNullElse(stats.ask(Replica::identities), Map.of());
         Map<SessionId, Integer> watches = Objects.requireNonNullElse(stats.ask(Replica::watchCounts), Map.of());
         AuthSettings auth = stats.config().auth();
         Tree tree = stats.appliedTree();
@@ -31,7 +32,8 @@ final class ConnectedSessions {
                 .map(row -> new ConnectedSession(
                         row.session(),
                         ConnectedSession.ephemeralZxidOf(row.session(), tree),
-                        row.remote().getAddress().getHostAddress() + ":" + row.remote().getPort(),
+                        row.remote().getAddress().getHostAddress() + ":"
+                                + row.remote().getPort(),
                         row.establishedMillis(),
                         row.timeoutMillis(),
                         row.received(),
@@ -42,7 +44,8 @@ final class ConnectedSessions {
     private static ConnectedSession.Details details(
             Connections.Row row, List<Identity> identities, Map<SessionId, Integer> watches, AuthSettings auth) {
         List<String> logins = identities.stream()
-                .filter(one -> !one.scheme().equals(IpScheme.NAME) && !one.scheme().equals(Identity.SUPER.scheme()))
+                .filter(one ->
+                        !one.scheme().equals(IpScheme.NAME) && !one.scheme().equals(Identity.SUPER.scheme()))
                 .map(one -> ClientNames.of(List.of(one), auth))
                 .distinct()
                 .limit(MAX_LOGINS)

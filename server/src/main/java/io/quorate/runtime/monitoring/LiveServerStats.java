@@ -1,8 +1,5 @@
 package io.quorate.runtime.monitoring;
 
-
-
-
 import io.quorate.admin.AdminOperations;
 import io.quorate.admin.ConnectedSession;
 import io.quorate.admin.Fields;

@@ -1,9 +1,8 @@
 package io.quorate.runtime.rules;
 
-import io.quorate.auth.IpScheme;
-
 import io.quorate.admin.Fields;
 import io.quorate.auth.AuthSettings;
+import io.quorate.auth.IpScheme;
 import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.Identity;
@@ -49,13 +48,17 @@ public record RuleStore(LiveServerStats stats, @Nullable AuditLog audit) {
                     "No client can be named " + client + ": this server has no authentication scheme " + scheme + ".");
         }
         String user = ClientNames.of(operator, auth);
-// An address is shared with applications, so there can be a reason to refuse it.
-if (change.action() == ClientRule.Action.REFUSE && client.equals(user) && !scheme.equals(IpScheme.NAME)) {
- throw new RuleException(409, client + " is your own login, so a refusal would lock out your tools. Limit it instead, or log in as another user.");
-}
-if (stats.status().isDedicatedLeader()) {
- throw new RuleException(503, "A leader with leaderServes=no cannot store a rule. Send the request to a follower.");
-}
+        // An address is shared with applications, so there can be a reason to refuse it.
+        if (change.action() == ClientRule.Action.REFUSE && client.equals(user) && !scheme.equals(IpScheme.NAME)) {
+            throw new RuleException(
+                    409,
+                    client
+                            + " is your own login, so a refusal would lock out your tools. Limit it instead, or log in as another user.");
+        }
+        if (stats.status().isDedicatedLeader()) {
+            throw new RuleException(
+                    503, "A leader with leaderServes=no cannot store a rule. Send the request to a follower.");
+        }
         String address = request.from().getHostAddress();
         boolean stored = false;
         try {

@@ -1,7 +1,5 @@
 package io.quorate.transport.quorum;
 
-import java.io.IOException;
-
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -16,6 +14,7 @@ import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
 import io.quorate.transport.PeerDialer;
 import io.quorate.transport.sasl.Preamble;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
@@ -193,11 +192,11 @@ final class Link extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         // A peer that closes a link with unread packets resets it, as in any handover. The replica logs the loss.
-if (cause instanceof IOException && String.valueOf(cause.getMessage()).contains("Connection reset")) {
-close();
-} else {
-close(cause.toString());
-}
+        if (cause instanceof IOException && String.valueOf(cause.getMessage()).contains("Connection reset")) {
+            close();
+        } else {
+            close(cause.toString());
+        }
     }
 
     // ---- receiving

@@ -1,13 +1,11 @@
 package io.quorate.admin.conditions;
 
-import java.time.Instant;
-
-import io.quorate.replica.fairness.ClientRule;
-
 import static io.quorate.admin.conditions.EnsembleCheckTest.sentences;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.metrics.ClientLoad;
+import io.quorate.replica.fairness.ClientRule;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -53,20 +51,22 @@ final class ClientCheckTest {
 
     @Test
     void theTimeThatASlowServerTakesIsNotTheClientsLoad() {
-        assertThat(of(new ClientLoad("a", 400_200, 400_000, 20, 10, 0.5, 900, 900, 1, 0, 0, List.of()))).isEmpty();
+        assertThat(of(new ClientLoad("a", 400_200, 400_000, 20, 10, 0.5, 900, 900, 1, 0, 0, List.of())))
+                .isEmpty();
     }
 
     @Test
     void onlyRulesThatHoldAClientBackAreConditions() {
         long hour = 3_600_000;
         List<ClientRule> rules = List.of(
-            new ClientRule(ClientRule.Action.LIMIT, "sasl:a", 5, hour, 0),
-            new ClientRule(ClientRule.Action.LIMIT, "sasl:ended", 5, 0, hour),
-            new ClientRule(ClientRule.Action.DRY_RUN, "sasl:counted", 5, 0, 0),
-            new ClientRule(ClientRule.Action.REFUSE, "sasl:b", 0, 0, 9 * hour));
+                new ClientRule(ClientRule.Action.LIMIT, "sasl:a", 5, hour, 0),
+                new ClientRule(ClientRule.Action.LIMIT, "sasl:ended", 5, 0, hour),
+                new ClientRule(ClientRule.Action.DRY_RUN, "sasl:counted", 5, 0, 0),
+                new ClientRule(ClientRule.Action.REFUSE, "sasl:b", 0, 0, 9 * hour));
 
-        assertThat(sentences(new RuleCheck(() -> rules, () -> Instant.ofEpochMilli(4 * hour)).evaluate())).containsExactly(
-            "client_refused: An operator has refused the connections of one client. The last refusal ends in 5 hours. Clients: sasl:b.",
-            "client_limited: An operator has limited the requests of one client. The oldest limit was set 3 hours ago. Clients: sasl:a.");
+        assertThat(sentences(new RuleCheck(() -> rules, () -> Instant.ofEpochMilli(4 * hour)).evaluate()))
+                .containsExactly(
+                        "client_refused: An operator has refused the connections of one client. The last refusal ends in 5 hours. Clients: sasl:b.",
+                        "client_limited: An operator has limited the requests of one client. The oldest limit was set 3 hours ago. Clients: sasl:a.");
     }
 }

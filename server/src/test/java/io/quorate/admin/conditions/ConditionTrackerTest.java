@@ -52,8 +52,8 @@ final class ConditionTrackerTest {
     void shortBurstsBeginNoCondition() {
         assertThat(at(0, ConditionKind.CLIENT_LOAD)).isEmpty();
         assertThat(at(20)).isEmpty();
-assertThat(at(21, ConditionKind.CLIENT_LOAD)).as("a second burst").isEmpty();
-assertThat(at(24, ConditionKind.CLIENT_LOAD)).containsExactly("client_load");
+        assertThat(at(21, ConditionKind.CLIENT_LOAD)).as("a second burst").isEmpty();
+        assertThat(at(24, ConditionKind.CLIENT_LOAD)).containsExactly("client_load");
     }
 
     @Test

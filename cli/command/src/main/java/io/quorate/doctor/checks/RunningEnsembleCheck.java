@@ -1,17 +1,15 @@
 package io.quorate.doctor.checks;
 
-import io.quorate.conditions.DedicatedLeader;
-
-import io.quorate.probe.ClosedException;
-
 import static io.quorate.conditions.ConditionQuery.reports;
 
 import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.command.Sentences;
 import io.quorate.conditions.ConditionQuery;
+import io.quorate.conditions.DedicatedLeader;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.model.Zxid;
+import io.quorate.probe.ClosedException;
 import io.quorate.probe.RunningServer;
 import io.quorate.probe.ServerEntry;
 import io.quorate.storage.directory.DataDirectory;
@@ -74,44 +72,60 @@ public record RunningEnsembleCheck(List<RunningServer> servers, List<RunningServ
                         "It runs, but cannot be checked: " + server.silence() + ".",
                         server.refusal().orElseThrow().remedy());
             } else if (server.closesConnections()) {
- findings.error(server.name(), "It " + ClosedException.REASON + ".", ClosedException.REMEDY);
-} else if (!server.answersAtAll()) {
- findings.error(server.name(), "It does not answer: " + server.silence() + ".", "Start it. If it runs, check the port and the firewalls.");
-} else if (server.isLooking() && !reports(server, ConditionKind.NOT_SERVING)) {
- findings.error(server.name(), "It serves no clients: it looks for a leader, or synchronizes with one.", adviceForLooking(server));
-} else if (!server.isServing() && !server.isLooking()) {
- findings.error(server.name(), "It answers '" + server.reply("srvr").strip().lines().findFirst().orElse("") + "'.", "Check that this is the client port of a server.");
-}
-}
-}
+                findings.error(server.name(), "It " + ClosedException.REASON + ".", ClosedException.REMEDY);
+            } else if (!server.answersAtAll()) {
+                findings.error(
+                        server.name(),
+                        "It does not answer: " + server.silence() + ".",
+                        "Start it. If it runs, check the port and the firewalls.");
+            } else if (server.isLooking() && !reports(server, ConditionKind.NOT_SERVING)) {
+                findings.error(
+                        server.name(),
+                        "It serves no clients: it looks for a leader, or synchronizes with one.",
+                        adviceForLooking(server));
+            } else if (!server.isServing() && !server.isLooking()) {
+                findings.error(
+                        server.name(),
+                        "It answers '"
+                                + server.reply("srvr")
+                                        .strip()
+                                        .lines()
+                                        .findFirst()
+                                        .orElse("") + "'.",
+                        "Check that this is the client port of a server.");
+            }
+        }
+    }
 
-private boolean seesFollowers() {
- return serving.stream().anyMatch(server -> server.is("follower") || server.is("observer"));
-}
+    private boolean seesFollowers() {
+        return serving.stream().anyMatch(server -> server.is("follower") || server.is("observer"));
+    }
 
-/// Without a leader, the advice comes once, with the finding about all servers.
-private String adviceForLooking(RunningServer server) {
- boolean seesLeader = serving.stream().anyMatch(RunningServer::ordersWrites);
- if (!seesLeader && !seesFollowers()) {
-  return "";
- }
- return "If this lasts, read its log, and check that it reaches the election and quorum ports of the others."
-   + (seesLeader || ConditionQuery.wereReported(server) ? "" : " A ZooKeeper leader with leaderServes=no replies the same: to tell, name all servers, and allow conf.");
-}
+    /// Without a leader, the advice comes once, with the finding about all servers.
+    private String adviceForLooking(RunningServer server) {
+        boolean seesLeader = serving.stream().anyMatch(RunningServer::ordersWrites);
+        if (!seesLeader && !seesFollowers()) {
+            return "";
+        }
+        return "If this lasts, read its log, and check that it reaches the election and quorum ports of the others."
+                + (seesLeader || ConditionQuery.wereReported(server)
+                        ? ""
+                        : " A ZooKeeper leader with leaderServes=no replies the same: to tell, name all servers, and allow conf.");
+    }
 
-/// Only the operator knows whether the missing servers can return, so this names no step that loses data.
-private String adviceWithoutLeader() {
- if (servers.stream().anyMatch(server -> reports(server, ConditionKind.REJOINING_WITHOUT_QUORUM))) {
-  return "";
- }
- long running = servers.stream().filter(RunningServer::isRunning).count();
- return 2 * running <= servers.size()
-   ? "Only " + running + " of these " + servers.size() + " servers " + (running == 1 ? "runs" : "run")
-     + ". Start the others with their data: then nothing is lost. If they cannot return, see"
-     + " docs/troubleshooting.md#the-majority-is-lost."
-   : "Name all servers in --server. More than half of the voters must run, and reach each other's election"
-     + " and quorum ports. Their logs say what they wait for.";
-}
+    /// Only the operator knows whether the missing servers can return, so this names no step that loses data.
+    private String adviceWithoutLeader() {
+        if (servers.stream().anyMatch(server -> reports(server, ConditionKind.REJOINING_WITHOUT_QUORUM))) {
+            return "";
+        }
+        long running = servers.stream().filter(RunningServer::isRunning).count();
+        return 2 * running <= servers.size()
+                ? "Only " + running + " of these " + servers.size() + " servers " + (running == 1 ? "runs" : "run")
+                        + ". Start the others with their data: then nothing is lost. If they cannot return, see"
+                        + " docs/troubleshooting.md#the-majority-is-lost."
+                : "Name all servers in --server. More than half of the voters must run, and reach each other's election"
+                        + " and quorum ports. Their logs say what they wait for.";
+    }
 
     private void words() {
         String silent = RunningServer.names(
@@ -148,7 +162,9 @@ private String adviceWithoutLeader() {
                             !server.members().isEmpty() && server.members().size() <= servers.size());
             if (!seesFollowers() || (askedAll && serving.equals(servers))) {
                 findings.error(all(), "No leader was found, so nothing can be written there.", adviceWithoutLeader());
-            } else if (!askedAll) { findings.note( all(), "The leader is not among the servers that were asked.", "Name all servers in --server.");
+            } else if (!askedAll) {
+                findings.note(
+                        all(), "The leader is not among the servers that were asked.", "Name all servers in --server.");
             }
         }
         if (serving.stream()
@@ -197,9 +213,13 @@ private String adviceWithoutLeader() {
         }
     }
 
-    private void versions() { Map<String, String> versions = namesBy(server -> server.version().filter(version -> !version.equals(DedicatedLeader.UNKNOWN_VERSION)));
+    private void versions() {
+        Map<String, String> versions =
+                namesBy(server -> server.version().filter(version -> !version.equals(DedicatedLeader.UNKNOWN_VERSION)));
         if (versions.size() > 1) {
-            findings.note(all(), "They are of different versions: " + withNames(versions) + ".",
+            findings.note(
+                    all(),
+                    "They are of different versions: " + withNames(versions) + ".",
                     "Use different versions only during an upgrade or migration: complete it.");
         }
     }

@@ -10,11 +10,11 @@ import java.util.Optional;
 record ServerHealthCheck(RunningServer server, Findings.Place findings) {
     private static final double SLOW_MEAN_MILLIS = 100;
     private static final double SLOW_MAX_MILLIS = 10_000;
-    
-/// The first requests of a server run code that is not compiled yet.
-private static final long FIRST_REQUESTS = 1_000;
 
-static final long MANY_WAITING = 500;
+    /// The first requests of a server run code that is not compiled yet.
+    private static final long FIRST_REQUESTS = 1_000;
+
+    static final long MANY_WAITING = 500;
     private static final double MAX_DESCRIPTORS = 0.85;
     private static final String SEE_LOG = "Its log says which and when.";
 
@@ -29,7 +29,7 @@ static final long MANY_WAITING = 500;
         List<Double> latencies = server.latencies();
         if (latencies.size() == 3) {
             boolean isWarm = server.metric("packets_received", "Received: ").orElse(FIRST_REQUESTS) >= FIRST_REQUESTS;
-if (isWarm && latencies.get(1) > SLOW_MEAN_MILLIS) {
+            if (isWarm && latencies.get(1) > SLOW_MEAN_MILLIS) {
                 findings.warning(
                         "Requests take " + latencies.get(1).longValue() + " ms on average.",
                         "Look at the disk under the txn log first, then at pauses of the JVM. The word srst resets the average.");

@@ -1,57 +1,35 @@
 package io.quorate.acceptance.diagnoses;
 
-import org.junit.jupiter.api.condition.OS;
-
-import java.io.IOException;
-
-import io.quorate.acceptance.harness.HangingDisk;
-
-import io.quorate.acceptance.secure.TlsFiles;
-
-import org.junit.jupiter.api.Test;
-
-import io.quorate.acceptance.harness.Flood;
-
-import java.nio.file.Files;
-
-import org.junit.jupiter.api.condition.EnabledOnOs;
-
-import java.nio.charset.StandardCharsets;
-
-import java.util.Optional;
-
-import io.quorate.harness.TcpProxy;
-
-import io.quorate.admin.conditions.ConditionKind;
-
-import io.quorate.acceptance.harness.StockClient;
-
-import java.nio.file.Path;
-
-import java.util.Map;
-
-import java.util.List;
-
-import io.quorate.harness.Ports;
-
-import org.junit.jupiter.api.Tag;
-
-import io.quorate.harness.Eventually;
-
-import io.quorate.acceptance.harness.OnTestbed;
-
-import java.util.concurrent.CompletableFuture;
-
-import io.quorate.admin.conditions.ConditionJson;
-
-import io.quorate.acceptance.harness.Flavor;
-
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Flood;
+import io.quorate.acceptance.harness.HangingDisk;
 import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
+import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Volume;
-import io.quorate.harness.Command;
+import io.quorate.acceptance.secure.TlsFiles;
 import io.quorate.admin.conditions.Condition;
+import io.quorate.admin.conditions.ConditionJson;
+import io.quorate.admin.conditions.ConditionKind;
+import io.quorate.harness.Command;
+import io.quorate.harness.Eventually;
+import io.quorate.harness.Ports;
+import io.quorate.harness.TcpProxy;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /// Causes conditions, does what they advise, and sees them end. The conditions for heap, certificates, counters and
 /// lost data are covered by the tests of their runbooks.
@@ -61,11 +39,15 @@ final class AdviceTest extends OnTestbed {
     private static final Map<String, String> HTTP = Map.of("admin.enableServer", "true");
 
     private static Optional<Condition> find(Member member, ConditionKind kind) throws IOException {
-        return ConditionJson.parse(member.ask("cond")).orElseThrow().stream().filter(condition -> condition.is(kind)).findFirst();
+        return ConditionJson.parse(member.ask("cond")).orElseThrow().stream()
+                .filter(condition -> condition.is(kind))
+                .findFirst();
     }
 
     private static String advice(Member member, ConditionKind kind) {
-        return Eventually.yields(member + " reports " + kind, () -> find(member, kind)).advice().toString();
+        return Eventually.yields(member + " reports " + kind, () -> find(member, kind))
+                .advice()
+                .toString();
     }
 
     private static void awaitEnd(Member member, ConditionKind... kinds) {
@@ -75,7 +57,8 @@ final class AdviceTest extends OnTestbed {
     }
 
     private String clients(Member member, Object... arguments) {
-        return testbed.quorate("clients", List.of(arguments), "--config", member.config()).succeeded();
+        return testbed.quorate("clients", List.of(arguments), "--config", member.config())
+                .succeeded();
     }
 
     @Test
@@ -84,8 +67,12 @@ final class AdviceTest extends OnTestbed {
         Member first = ensemble.member(1);
         ensemble.allExcept(first).forEach(Member::stop);
 
-        Eventually.passes("the others are missed", () -> assertThat(advice(first, ConditionKind.NOT_SERVING)).startsWith("Start the missing servers."));
-        assertThat(new Diagnoses(testbed, ensemble).run("doctor").out()).contains("Start the others").doesNotContain("recover");
+        Eventually.passes(
+                "the others are missed",
+                () -> assertThat(advice(first, ConditionKind.NOT_SERVING)).startsWith("Start the missing servers."));
+        assertThat(new Diagnoses(testbed, ensemble).run("doctor").out())
+                .contains("Start the others")
+                .doesNotContain("recover");
         ensemble.member(2).start();
         awaitEnd(first, ConditionKind.NOT_SERVING);
 
@@ -105,7 +92,9 @@ final class AdviceTest extends OnTestbed {
 
         assertThat(advice(late, ConditionKind.NOT_SERVING)).contains("check the network");
         for (String servers : List.of(late.address(), ensemble.connectString())) {
-            assertThat(testbed.quorate("doctor", "--server", servers).out()).contains("not_serving").doesNotContain("recover");
+            assertThat(testbed.quorate("doctor", "--server", servers).out())
+                    .contains("not_serving")
+                    .doesNotContain("recover");
         }
         ensemble.proxies().heal();
         awaitEnd(late, ConditionKind.NOT_SERVING);
@@ -128,7 +117,8 @@ final class AdviceTest extends OnTestbed {
 
     @Test
     void spaceIsFreed() throws Exception {
-        Member server = testbed.ensemble(1, Flavor.QUORATE, Map.of("snapCount", "20")).member(1);
+        Member server =
+                testbed.ensemble(1, Flavor.QUORATE, Map.of("snapCount", "20")).member(1);
         Volume volume = testbed.volume(server, 64 * 1024);
         server.setDirectories(server.dataDirectory(), server.directory().resolve("log"));
         server.start();
@@ -153,7 +143,8 @@ final class AdviceTest extends OnTestbed {
             for (int i = 0; i < 10_000; i++) {
                 client.zk().exists("/missing-" + i, true, (_, _, _, _) -> {}, null);
             }
-            return client.zk().exists("/", false) != null && find(server, ConditionKind.CLIENT_LOAD).isPresent();
+            return client.zk().exists("/", false) != null
+                    && find(server, ConditionKind.CLIENT_LOAD).isPresent();
         });
 
         assertThat(advice(server, ConditionKind.CLIENT_LOAD)).contains("quorate clients", "limit");
@@ -165,10 +156,16 @@ final class AdviceTest extends OnTestbed {
         assertThat(advice(server, ConditionKind.CLIENT_LIMITED)).contains("quorate clients undo CLIENT");
         assertThat(advice(server, ConditionKind.CLIENT_REFUSED)).contains("quorate clients undo CLIENT");
         assertThat(server.page("/metrics")).containsPattern("condition_active\\{key=\"client_limited\",?} 1");
-        assertThat(testbed.quorate("doctor", "--server", server.address()).out()).contains("client_limited", "client_refused");
+        assertThat(testbed.quorate("doctor", "--server", server.address()).out())
+                .contains("client_limited", "client_refused");
         client.close();
         String _ = clients(server, "undo", "digest:app");
-        awaitEnd(server, ConditionKind.CLIENT_LIMITED, ConditionKind.CLIENT_REFUSED, ConditionKind.CLIENT_LOAD, ConditionKind.CLIENT_WATCHES);
+        awaitEnd(
+                server,
+                ConditionKind.CLIENT_LIMITED,
+                ConditionKind.CLIENT_REFUSED,
+                ConditionKind.CLIENT_LOAD,
+                ConditionKind.CLIENT_WATCHES);
     }
 
     @Test
@@ -179,23 +176,38 @@ final class AdviceTest extends OnTestbed {
         Command.Outcome status = testbed.quorate("status", "--server", server.address());
         assertThat(status.out()).contains("UNKNOWN").doesNotContain("DOWN");
         assertThat(status.err()).contains("maxClientCnxns", "quorate reload");
-        assertThat(testbed.quorate("doctor", "--server", server.address()).out()).contains("maxClientCnxns");
-        assertThat(testbed.quorate("top", "--count", 1, "--server", server.address()).out()).contains("maxClientCnxns");
+        assertThat(testbed.quorate("doctor", "--server", server.address()).out())
+                .contains("maxClientCnxns");
+        assertThat(testbed.quorate("top", "--count", 1, "--server", server.address())
+                        .out())
+                .contains("maxClientCnxns");
 
         server.configure("maxClientCnxns=10");
         String _ = testbed.quorate("reload", "--config", server.config()).succeeded();
-        assertThat(testbed.quorate("status", "--server", server.address()).succeeded()).contains("STANDALONE");
+        assertThat(testbed.quorate("status", "--server", server.address()).succeeded())
+                .contains("STANDALONE");
     }
 
     @Test
     void aHandshakeThatIsCutShortNeedsNoOtherCertificate() throws Exception {
         int port = Ports.reserve();
         TlsFiles files = TlsFiles.in(testbed.directory());
-        Member _ = testbed.standalone(Flavor.QUORATE, files.settings(Map.of("secureClientPort", Integer.toString(port), "secureClientPortAddress", "127.0.0.1", "ssl.clientAuth", "none")));
-        Path client = Files.writeString(testbed.directory().resolve("client.properties"), "zookeeper.client.secure=true\nzookeeper.ssl.trustStore.location=" + files.trustStore());
+        Member _ = testbed.standalone(
+                Flavor.QUORATE,
+                files.settings(Map.of(
+                        "secureClientPort",
+                        Integer.toString(port),
+                        "secureClientPortAddress",
+                        "127.0.0.1",
+                        "ssl.clientAuth",
+                        "none")));
+        Path client = Files.writeString(
+                testbed.directory().resolve("client.properties"),
+                "zookeeper.client.secure=true\nzookeeper.ssl.trustStore.location=" + files.trustStore());
         TcpProxy proxy = testbed.closing(TcpProxy.to(port));
         proxy.stall();
-        var status = CompletableFuture.supplyAsync(() -> testbed.quorate("status", "--server", proxy.address(), "--client-configuration", client));
+        var status = CompletableFuture.supplyAsync(
+                () -> testbed.quorate("status", "--server", proxy.address(), "--client-configuration", client));
 
         Eventually.holds("the handshake has begun", () -> proxy.acceptedCount() > 0);
         proxy.disconnect();

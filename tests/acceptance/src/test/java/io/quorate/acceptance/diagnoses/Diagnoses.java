@@ -1,25 +1,22 @@
 package io.quorate.acceptance.diagnoses;
 
-import io.quorate.harness.Eventually;
-
-import java.util.List;
-
-import io.quorate.acceptance.harness.Testbed;
-
-import io.quorate.admin.conditions.ConditionKind;
-
-import java.util.stream.Stream;
-
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Testbed;
+import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.harness.Command;
+import io.quorate.harness.Eventually;
+import java.util.List;
+import java.util.stream.Stream;
 
 /// The commands with which an operator checks an ensemble.
 ///
 /// @param servers the client addresses of all members
 /// @param options for each command
 public record Diagnoses(Testbed testbed, String servers, List<Object> options) {
-    private static final List<String> CONDITIONS = Stream.of(ConditionKind.values()).map(ConditionKind::id).toList();
+    private static final List<String> CONDITIONS =
+            Stream.of(ConditionKind.values()).map(ConditionKind::id).toList();
 
     public Diagnoses(Testbed testbed, Ensemble ensemble) {
         this(testbed, ensemble.connectString(), List.of());
@@ -38,7 +35,9 @@ public record Diagnoses(Testbed testbed, String servers, List<Object> options) {
     }
 
     void awaitInSync() {
-        Eventually.passes("all servers are in sync", () -> assertThat(quietly("status", "--all")).contains("LEADING"));
+        Eventually.passes(
+                "all servers are in sync",
+                () -> assertThat(quietly("status", "--all")).contains("LEADING"));
     }
 
     /// The commands that give whole answers for ZooKeeper's servers, too.

@@ -1,9 +1,8 @@
 package io.quorate.acceptance.systems;
 
-import io.quorate.acceptance.diagnoses.Diagnoses;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.diagnoses.Diagnoses;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
@@ -66,12 +65,12 @@ final class RealSystemsTest extends OnTestbed {
         Path plan = testbed.closing(new PlanCommands(ensemble, testbed.directory()))
                 .plan(testbed.directory().resolve("plan"));
         meter.running().verify();
-new Diagnoses(testbed, ensemble).assertSilence();
-for (Member member : ensemble.members()) {
-assertThat(member.logAfter(0)).doesNotContain("Condition client_");
-}
+        new Diagnoses(testbed, ensemble).assertSilence();
+        for (Member member : ensemble.members()) {
+            assertThat(member.logAfter(0)).doesNotContain("Condition client_");
+        }
 
-for (Flavor flavor : List.of(Flavor.QUORATE, Flavor.APACHE)) {
+        for (Flavor flavor : List.of(Flavor.QUORATE, Flavor.APACHE)) {
             for (boolean atLeader : List.of(false, true)) {
                 placeMaster(meter, flavor, atLeader);
                 record(meter, flavor, "killed leader", () -> killLeader(meter, flavor));

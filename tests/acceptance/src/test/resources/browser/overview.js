@@ -21,7 +21,7 @@ async function visitCharts(page) {
 
   await page.locator('#chart-requests').getByText('sum of the servers').waitFor();
   await page.getByLabel('Charts of').selectOption('2');
-  await page.locator('#chart-requests').getByText('reads here').waitFor();
+  await page.locator('#chart-requests dl').getByText('reads here').waitFor();
   assert.equal(await page.evaluate(async () => (await fetch('api/peer-samples?server=9')).status), 404);
   await checkMerging(page);
 }

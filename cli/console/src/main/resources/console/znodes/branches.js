@@ -52,7 +52,8 @@ export async function reveal(path) {
   for (const [i, above] of parents.entries()) {
     const name = (parents[i + 1] ?? path).slice(child(above, '').length);
     const has = () => branches.get(above).children.some((one) => one.name === name);
-    if (!branches.has(above)) {
+    // The znode may be newer than the list.
+    if (!branches.has(above) || !has()) {
       await list(above);
     }
     if (!has() && (branches.get(above).more || branches.get(above).from || branches.get(above).filter)) {

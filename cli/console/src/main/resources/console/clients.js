@@ -61,6 +61,18 @@ function choose(client, draw) {
 const marks = (client) => load.value.rules.filter((rule) => rule.client === client && ACTIONS[rule.action].mark).map((rule) => html`
   <span class="ruled ${rule.action}">${t(ACTIONS[rule.action].mark, { rate: number(rule.rate) })}</span>`);
 
+const IDLE = {
+  cost_micros: 0, requests: 0, writes: 0, connects: 0, bytes_in: 0, bytes_out: 0, sessions: 0, watches: 0, ephemerals: 0, subtrees: [], servers: [],
+};
+
+/// No server lists a refused client, as it causes no load. Its row shows why it is gone.
+function rows() {
+  const { clients: listed, rules } = load.value;
+  const refused = new Set(rules.filter((rule) => rule.action === 'refuse').map((rule) => rule.client));
+  listed.forEach((one) => refused.delete(one.client));
+  return [...listed, ...[...refused].map((client) => ({ ...IDLE, client }))];
+}
+
 const ruleButton = (client, draw) => (ensemble().changes && client !== OTHERS ? html`
   <button class="lead" aria-label=${t('New rule for {client}', { client })} @click=${() => choose(client, draw)}>${t('New rule')}</button>` : '');
 
@@ -71,7 +83,7 @@ const clientColumns = (draw) => [
   {
     title: t('client'),
     cell: ({ client, servers }) => html`${client === OTHERS ? t('all others') : html`<code>${client}</code>`} ${marks(client)}
-      <span class="line">${ensemble().standalone ? '' : html`<small>${t('server')} ${servers.join(t(', '))}</small>`}
+      <span class="line">${ensemble().standalone || !servers.length ? '' : html`<small>${t('server')} ${servers.join(t(', '))}</small>`}
         ${ruleButton(client, draw)}</span>`,
   },
   { title: 'CPU', type: 'number', cell: (one) => `${rate(one.cost_micros / 10_000)} %` },
@@ -127,8 +139,8 @@ const view = (draw) => html`
   <section class="load">
     <h2>${t('Load by client')}</h2>
     <p class="hint">${t('All servers together; rates are per second. CPU is an estimate, in percent of one core.')}</p>
-    ${load.value.clients.length
-      ? table(clientColumns(draw), load.value.clients, (one) => one.client, { label: t('Load by client') })
+    ${rows().length
+      ? table(clientColumns(draw), rows(), (one) => one.client, { label: t('Load by client') })
       : html`<p>${t('No clients are connected.')}</p>`}
   </section>
   <section>

@@ -107,7 +107,8 @@ async function visitClients(page, picture) {
   page.once('dialog', (dialog) => dialog.accept());
   await page.keyboard.press('Enter');
   await page.getByText('No server lists this client.').waitFor();
-  const refusal = page.getByRole('row', { name: 'ip:127.0.0.9' });
+  await page.locator('.load tr', { hasText: 'ip:127.0.0.9' }).getByText('refused').waitFor();
+  const refusal = page.getByRole('table', { name: 'Rules' }).getByRole('row', { name: 'ip:127.0.0.9' });
   await refusal.waitFor();
   await picture('clients');
   await refusal.getByRole('button', { name: 'Undo' }).click();

@@ -11,7 +11,7 @@ const SEVERITIES = ['critical', 'warning', 'note'];
 /// Every server reports these, with numbers that may differ for a moment. Some of their sentences are about one server.
 const OF_ENSEMBLE = new Set([
   'no_spare_voter', 'voter_missing', 'server_lagging', 'rejoining', 'rejoining_without_quorum', 'heap_low', 'heap_full', 'backup_old',
-  'counter_high',
+  'counter_high', 'client_limited', 'client_refused',
 ]);
 
 const isShared = (one) => OF_ENSEMBLE.has(one.kind) && !/this server/i.test(one.templates.sentence.text);
@@ -31,7 +31,7 @@ export function conditions(state) {
   return [...merged.values()].sort((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));
 }
 
-const COMMAND = /\b(quorate [a-z]+(?: --[a-z-]+)*)/;
+const COMMAND = /\b(quorate [a-z]+(?: undo CLIENT| --[a-z-]+)*)/;
 
 const withCode = (sentence) => tell(sentence).split(COMMAND).map((part, i) => (i % 2 ? html`<code>${part}</code>` : part));
 

@@ -4,7 +4,7 @@ import { html } from '../lib/lit-html.js';
 import { get, getLarge, request } from '../api.js';
 import { fromField, toLine } from '../escapes.js';
 import { t } from '../words.js';
-import { branches, list } from './branches.js';
+import { branches, fold, list } from './branches.js';
 import { download } from './content.js';
 import { ask } from './dialog.js';
 import { act, omissions, tell } from './failures.js';
@@ -17,7 +17,7 @@ const SECOND = 1000;
 async function relist(...paths) {
   for (const path of paths) {
     if (branches.has(path)) {
-      await list(path);
+      await list(path).catch((e) => (e.failure === 'NO_NODE' ? fold(path) : Promise.reject(e)));
     }
   }
 }

@@ -38,11 +38,13 @@ record SecuredConsole(SecuredEnsemble ensemble) {
     }
 
     private void otherServerIsSeen() {
-        Eventually.passes("the console knows both roles", () -> {
+        Eventually.passes("the console knows the roles and sessions of both", () -> {
             JsonNode servers =
                     new ObjectMapper().readTree(get("ensemble", "").body()).get("servers");
             assertThat(servers.findValuesAsText("role")).containsExactlyInAnyOrder("leading", "following");
             assertThat(servers.findValuesAsText("serving")).containsExactly("true", "true");
+            JsonNode sessions = new ObjectMapper().readTree(get("sessions?peers=true", "").body());
+            assertThat(sessions.get("servers").findValuesAsText("problem")).containsExactly("null", "null");
         });
     }
 

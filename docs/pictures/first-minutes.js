@@ -12,6 +12,7 @@ const { execFileSync, spawn } = require('node:child_process');
 const fs = require('node:fs');
 const os = require('node:os');
 const path = require('node:path');
+const { browse } = require('./browse.js');
 
 // In half seconds. The first start in a checkout runs the build.
 const BUILD = 1200;
@@ -44,20 +45,6 @@ async function see(pane, pattern, patience = 120) {
     await pause(500);
   }
   throw new Error(`${pattern} was not shown, but:\n${read(pane)}`);
-}
-
-async function browse(url) {
-  const packages = path.join(sources, 'target/browser');
-  if (!fs.existsSync(path.join(packages, 'node_modules'))) {
-    fs.cpSync(path.join(sources, 'tests/acceptance/src/test/resources/browser'), packages, { recursive: true });
-    execFileSync('npm', ['ci', '--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd: packages });
-  }
-  const { chromium } = require(path.join(packages, 'node_modules/playwright-core'));
-  const browser = await chromium.launch({ executablePath: '/usr/bin/chromium', args: ['--no-sandbox'] });
-  const page = await browser.newPage({ locale: 'en-GB' });
-  page.setDefaultTimeout(60_000);
-  await page.goto(url);
-  return page;
 }
 
 async function create(page, znode, text) {

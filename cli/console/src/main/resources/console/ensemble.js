@@ -107,7 +107,8 @@ function health(server) {
   const last = BigInt(server.zxid);
   const best = newest(state().servers);
   const sameEpoch = last >> 32n === best >> 32n;
-  if (best - last > (sameEpoch ? USUAL_LAG : 0n)) {
+  // A new ZooKeeper leader reports the start of its epoch, which is no txn.
+  if ((best & COUNTER) !== 0n && best - last > (sameEpoch ? USUAL_LAG : 0n)) {
     return html`<span class="slow">${sameEpoch
       ? t('{count} txns behind', { count: number(Number((best & COUNTER) - (last & COUNTER))) })
       : t('behind, in an earlier epoch')}</span>`;

@@ -43,7 +43,8 @@ record SecuredConsole(SecuredEnsemble ensemble) {
                     new ObjectMapper().readTree(get("ensemble", "").body()).get("servers");
             assertThat(servers.findValuesAsText("role")).containsExactlyInAnyOrder("leading", "following");
             assertThat(servers.findValuesAsText("serving")).containsExactly("true", "true");
-            JsonNode sessions = new ObjectMapper().readTree(get("sessions?peers=true", "").body());
+            JsonNode sessions =
+                    new ObjectMapper().readTree(get("sessions?peers=true", "").body());
             assertThat(sessions.get("servers").findValuesAsText("problem")).containsExactly("null", "null");
         });
     }

@@ -119,7 +119,7 @@ public final class LeaderCommand extends Subcommand {
 
     private static AdminClient findAdminPort(AdminAccess access, EnsembleSurvey survey) {
         return access.find(survey.contacts().stream()
-                .filter(contact -> contact.isInSync() || contact.flushes()
+                .filter(contact -> (contact.isInSync() || contact.flushes())
                         ? contact.server().isQuorate()
                         : !contact.obstacle().isEmpty())
                 .map(contact -> new AdminAccess.Candidate(

@@ -80,7 +80,8 @@ final class QuorateShellTest extends AtApacheServer {
                 try (silent;
                         var _ = silent.accept();
                         Socket probe = silent.accept()) {
-                    return probe.getInputStream().read();
+                    probe.getOutputStream().write(probe.getInputStream().readNBytes(4));
+                    return true;
                 }
             });
             assertThat(Outcome.ofQuorate(address, "--connect-timeout", "100ms", "ls", "/"))

@@ -33,7 +33,7 @@ spec:
   template:
     metadata:
       annotations:
-        checksum/config: 8c2a2a4c29e5494385b88fcae9b9afcc3495cbc351880286981f8f97b92c4d63
+        checksum/config: f3051e22a4bccfe6e859fa7b54a0678b0b5b1f88d50782f6bbc742d1c70d8ae6
       labels:
         app.kubernetes.io/name: quorate
     spec:

@@ -165,7 +165,7 @@ final class RunningFindingsTest {
     @Test
     void aServerThatDecidesAloneBesideOthersIsAnError() {
         assertThat(found(leader(), follower(2), server(3, "standalone", "0x1")))
-                .anySatisfy(like("ERROR zk3:2181: It decides alone, beside 2 others*"));
+                .anySatisfy(like("ERROR zk3:2181: It runs standalone*"));
     }
 
     @Test
@@ -225,8 +225,8 @@ final class RunningFindingsTest {
         assertThat(found(slow, follower(2), follower(3)))
                 .containsExactly(
                         "WARNING zk1:2181: Requests take 250 ms on average.",
-                        "WARNING zk1:2181: 900 requests wait to be done.",
-                        "ERROR zk1:2181: Since its start 1 txns left a tree that was not the leader's.",
+                        "WARNING zk1:2181: 900 requests are outstanding.",
+                        "ERROR zk1:2181: Since its start 1 txns left a tree that differed from the leader's.",
                         "WARNING zk1:2181: It has 95 of at most 100 files and connections open.");
     }
 

@@ -150,9 +150,9 @@ public record RunningEnsembleCheck(List<RunningServer> servers, List<RunningServ
         } else if (alone > 0 && servers.size() > 1) {
             findings.error(
                     names("standalone"),
-                    "It decides alone, beside " + (servers.size() - 1)
-                            + " others: what is written there, the others never see.",
-                    "Its configuration lacks the list of servers. Before you add it, export the znodes that only this server has.");
+                    "It runs standalone, so the other servers never see its writes.",
+                    "To make it a member, first export the znodes that only this server has. Stop it, move " + DataDirectory.VERSION_DIRECTORY + " aside in its dataDir and dataLogDir, and add the server.N lines to its configuration."
++ " Then start it, and import the znodes.");
         } else if (leaders == 0
                 && alone == 0
                 && servers.stream().anyMatch(RunningServer::answersAtAll)

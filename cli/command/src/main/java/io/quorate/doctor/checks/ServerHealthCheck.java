@@ -41,17 +41,17 @@ record ServerHealthCheck(RunningServer server, Findings.Place findings) {
         }
         if (server.outstanding().orElse(0) > MANY_WAITING) {
             findings.warning(
-                    server.outstanding().getAsLong() + " requests wait to be done.",
+                    server.outstanding().getAsLong() + " requests are outstanding.",
                     "It is overloaded, or waits for its disk or its leader.");
         }
     }
 
     private void failures() {
         if (!server.isQuorate()) {
-            counted("digest_mismatches_count", "txns left a tree that was not the leader's")
+            counted("digest_mismatches_count", "txns left a tree that differed from the leader's")
                     .ifPresent(what -> findings.error(what, SEE_LOG));
         }
-        counted("unrecoverable_error_count", "times it met what it could not go on after")
+        counted("unrecoverable_error_count", "unrecoverable errors occurred")
                 .ifPresent(what -> findings.error(what, SEE_LOG));
         if (!ConditionQuery.wereReported(server)) {
             counted("fsync_threshold_exceed_count", "flushes of the log took longer than a second")
@@ -74,7 +74,7 @@ record ServerHealthCheck(RunningServer server, Findings.Place findings) {
                     "It has " + open + " of at most " + most
                             + " files and connections open"
                             + (refused == 0 ? "." : ", and has refused " + refused + " clients to keep some free."),
-                    "Raise the limit (ulimit -n), or find the client that opens so many.");
+                    "Raise the limit (ulimit -n, or LimitNOFILE with systemd), and restart the server. Also look for a client that leaks connections.");
         }
     }
 

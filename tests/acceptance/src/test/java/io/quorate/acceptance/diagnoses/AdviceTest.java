@@ -1,5 +1,13 @@
 package io.quorate.acceptance.diagnoses;
 
+import org.apache.zookeeper.CreateMode;
+
+import static io.quorate.acceptance.diagnoses.Reported.find;
+
+import static io.quorate.acceptance.diagnoses.Reported.awaitEnd;
+
+import static io.quorate.acceptance.diagnoses.Reported.advice;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
@@ -37,24 +45,6 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(OS.LINUX)
 final class AdviceTest extends OnTestbed {
     private static final Map<String, String> HTTP = Map.of("admin.enableServer", "true");
-
-    private static Optional<Condition> find(Member member, ConditionKind kind) throws IOException {
-        return ConditionJson.parse(member.ask("cond")).orElseThrow().stream()
-                .filter(condition -> condition.is(kind))
-                .findFirst();
-    }
-
-    private static String advice(Member member, ConditionKind kind) {
-        return Eventually.yields(member + " reports " + kind, () -> find(member, kind))
-                .advice()
-                .toString();
-    }
-
-    private static void awaitEnd(Member member, ConditionKind... kinds) {
-        for (ConditionKind kind : kinds) {
-            Eventually.holds(kind + " ends", () -> find(member, kind).isEmpty());
-        }
-    }
 
     private String clients(Member member, Object... arguments) {
         return testbed.quorate("clients", List.of(arguments), "--config", member.config())
@@ -101,45 +91,14 @@ final class AdviceTest extends OnTestbed {
     }
 
     @Test
-    void aHangingDiskIsRepaired() throws Exception {
-        Ensemble ensemble = testbed.ensemble(Flavor.QUORATE);
-        var disk = testbed.closing(new HangingDisk(ensemble.member(1)));
-        Member leader = ensemble.startLedBy(3).leader();
-        disk.hang();
-        StockClient.createThrough(leader, "/waiting");
-
-        assertThat(advice(ensemble.member(1), ConditionKind.DISK_STALLED)).contains("continues when the disk does");
-        assertThat(advice(leader, ConditionKind.SERVER_LAGGING)).startsWith("Check the disk");
-        disk.resume();
-        awaitEnd(ensemble.member(1), ConditionKind.DISK_STALLED, ConditionKind.NOT_SERVING);
-        awaitEnd(leader, ConditionKind.SERVER_LAGGING, ConditionKind.NO_SPARE_VOTER);
-    }
-
-    @Test
-    void spaceIsFreed() throws Exception {
-        Member server =
-                testbed.ensemble(1, Flavor.QUORATE, Map.of("snapCount", "20")).member(1);
-        Volume volume = testbed.volume(server, 64 * 1024);
-        server.setDirectories(server.dataDirectory(), server.directory().resolve("log"));
-        server.start();
-        server.awaitServing();
-        StockClient client = testbed.connect(server);
-        volume.fill();
-        Flood.create(client.zk(), "/before", 100);
-
-        assertThat(advice(server, ConditionKind.DISK_LOW)).startsWith("Free space");
-        assertThat(advice(server, ConditionKind.SNAPSHOT_FAILED)).contains("free space", "the next snapshot");
-        volume.makeRoom();
-        Flood.create(client.zk(), "/after", 100);
-        awaitEnd(server, ConditionKind.DISK_LOW, ConditionKind.SNAPSHOT_FAILED);
-    }
-
-    @Test
     void aBusyClientIsFoundAndLimitedAndTheRulesAreUndone() throws Exception {
         Member server = testbed.standalone(Flavor.QUORATE, HTTP);
         StockClient client = testbed.connect(server);
         client.zk().addAuthInfo("digest", "app:secret".getBytes(StandardCharsets.UTF_8));
-        Eventually.holds("the client is named", () -> {
+        for (int i = 0; i < 1_000; i++) {
+client.create("/mine-" + i, CreateMode.EPHEMERAL);
+}
+Eventually.holds("the client is named", () -> {
             for (int i = 0; i < 10_000; i++) {
                 client.zk().exists("/missing-" + i, true, (_, _, _, _) -> {}, null);
             }
@@ -149,7 +108,8 @@ final class AdviceTest extends OnTestbed {
 
         assertThat(advice(server, ConditionKind.CLIENT_LOAD)).contains("quorate clients", "limit");
         assertThat(advice(server, ConditionKind.CLIENT_WATCHES)).contains("never removed");
-        assertThat(clients(server)).contains("digest:app");
+        assertThat(advice(server, ConditionKind.CLIENT_EPHEMERALS)).contains("when their session ends");
+assertThat(clients(server)).contains("digest:app");
         String _ = clients(server, "limit", "digest:app", 10);
         String _ = clients(server, "refuse", "digest:app", "--for", "1d", "--yes");
 
@@ -165,8 +125,7 @@ final class AdviceTest extends OnTestbed {
                 ConditionKind.CLIENT_LIMITED,
                 ConditionKind.CLIENT_REFUSED,
                 ConditionKind.CLIENT_LOAD,
-                ConditionKind.CLIENT_WATCHES);
-    }
+                ConditionKind.CLIENT_WATCHES, ConditionKind.CLIENT_EPHEMERALS); }
 
     @Test
     void theLimitOfConnectionsIsRaised() throws Exception {

@@ -1,5 +1,9 @@
 package io.quorate.acceptance.diagnoses;
 
+import org.junit.jupiter.params.provider.CsvSource;
+
+import io.quorate.acceptance.harness.DataFiles;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
@@ -100,8 +104,7 @@ final class HealthyEnsemblesTest extends OnTestbed {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void fromInit(boolean secure) throws Exception {
+    @CsvSource({"false,yes", "true,yes", "true,no"}) void fromInit(boolean secure, String leaderServes) throws Exception {
         int port = secure ? 2281 : 2181;
         int offset = Ports.reserve(Stream.of(port, 2888, 3888, 7000, 8080)
                         .map(each -> each - 8080)
@@ -114,7 +117,7 @@ final class HealthyEnsemblesTest extends OnTestbed {
         List<Path> configs = hosts.stream()
                 .map(host -> root.resolve("hosts/" + host + "/conf/zoo.cfg"))
                 .toList();
-        for (Path config : configs) {
+        for (Path config : configs) { DataFiles.append(config, "\nleaderServes=" + leaderServes + "\n");
             var _ = testbed.start(testbed.script("quorate", "server", config));
         }
         var diagnoses = new Diagnoses(
@@ -173,4 +176,20 @@ final class HealthyEnsemblesTest extends OnTestbed {
         assertThat(leader.ask("isro")).isEqualTo("null");
         assertThat(leader.page("/commands/leader")).containsIgnoringWhitespaces("\"is_leader\":true");
     }
+
+@Test
+void clientsAreSpreadOverTheFollowersOfADedicatedLeader() throws Exception {
+Ensemble ensemble = testbed.ensemble(3, Flavor.QUORATE, HTTP).asProcesses();
+Diagnoses diagnoses = start(ensemble, "leaderServes=no");
+Member restarted = ensemble.followers().getFirst();
+restarted.stop();
+for (int i = 0; i < 12; i++) {
+var _ = testbed.closing(StockClient.connect(ensemble));
+}
+restarted.start();
+diagnoses.awaitInSync();
+
+String _ = diagnoses.run("rebalance").succeeded();
+assertThat(restarted.metric("zk_num_alive_connections")).isGreaterThan(3);
+}
 }

@@ -37,7 +37,7 @@ final class ClientFeatures {
             "true");
 
     static final List<Feature> FEATURES = List.of(
-            new Feature("what one client writes another reads", ClientFeatures::exchange),
+            new Feature("clients read each other's writes", ClientFeatures::exchange),
             new Feature("one-shot watches", ensemble -> eachPair(ensemble, ClientFeatures::watchOnce)),
             new Feature(
                     "persistent and recursive watches",
@@ -46,9 +46,9 @@ final class ClientFeatures {
             new Feature("ephemeral znodes are deleted with their session", ClientFeatures::endSessions),
             new Feature("sessions of silent clients expire", ClientFeatures::expire),
             new Feature("ACLs", ClientFeatures::enforceAcls),
-            new Feature("containers are deleted", ClientFeatures::deleteContainers),
+            new Feature("empty containers are deleted", ClientFeatures::deleteContainers),
             new Feature("znodes with a TTL", ClientFeatures::expireTtls),
-            new Feature("quotas, enforced", ClientFeatures::keepQuotas));
+            new Feature("quotas are enforced", ClientFeatures::keepQuotas));
 
     private static final int SHORT_MILLIS = 5_000;
 

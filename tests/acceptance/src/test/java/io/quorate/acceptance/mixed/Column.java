@@ -19,8 +19,8 @@ enum Column {
     FOLLOWING_3_9("3.9 leads Quorate", APACHE_3_9, QUORATE),
     LEADING_3_8("Quorate leads 3.8", QUORATE, APACHE_3_8),
     FOLLOWING_3_8("3.8 leads Quorate", APACHE_3_8, QUORATE),
-    FROM_APACHE("directory from Apache", APACHE, QUORATE),
-    TO_APACHE("directory to Apache", QUORATE, APACHE);
+    FROM_APACHE("Quorate reads ZooKeeper's files", APACHE, QUORATE),
+    TO_APACHE("ZooKeeper reads Quorate's files", QUORATE, APACHE);
 
     private final String title;
     private final Flavor leader;

@@ -20,22 +20,33 @@ final class CompatibilityPage {
     private static final String INTRODUCTION = """
             # Compatibility with Apache ZooKeeper
 
-            Quorate's servers work in one ensemble with ZooKeeper's, and each can start from the other's data directory, so you
-            can [migrate](migrating.md) a running ensemble. `CompatibilityTest` writes this table from runs of three servers
-            with ZooKeeper 3.10.0, 3.9.7 and 3.8.6. Directories are exchanged with 3.10.0 unless a row names another release.
+            Quorate servers and ZooKeeper servers work together in one ensemble, so you can [migrate](migrating.md)
+            a running ensemble. Quorate can start from ZooKeeper's data directory, and ZooKeeper from Quorate's.
 
-            `yes`: it works through every server. `diff`, `trunc`, `snap`: how the server was synchronized. `–`: not applicable,
-            or not tested.
+            `CompatibilityTest` writes the table below. It tests ensembles of three servers, with ZooKeeper 3.10.0,
+            3.9.7 and 3.8.6. Features with equal results share a row.
+
+            - In the column "Quorate leads 3.10", the leader runs Quorate and the followers run ZooKeeper 3.10.
+            - In the column "3.10 leads Quorate", the leader runs ZooKeeper 3.10 and the followers run Quorate.
+            - The tests of data files use ZooKeeper 3.10.0, unless the row names another release.
+
+            The cells have these values:
+
+            - `yes`: the feature works on every server.
+            - `diff`: the leader sends the follower only the missing [txns](glossary.md#txn).
+            - `trunc`: the leader tells the follower to remove uncommitted txns from its log.
+            - `snap`: the leader sends the follower a full snapshot.
+            - `–`: the combination does not apply, or is not tested.
 
             """;
 
     private static final Map<String, String> NOTES = Map.of(
             Synchronization.MUCH,
-            "[from memory or the log](decisions/missed-txns.md)",
+            "the leader takes the txns [from its memory or its log](decisions/missed-txns.md)",
             Membership.TLS.title(),
             "with [certificates](security.md#tls-between-servers) in PEM, JKS and PKCS12 files",
             Membership.SASL.title(),
-            "with [passwords](security.md#sasl-between-servers), DIGEST-MD5");
+            "tested with [passwords](security.md#sasl-between-servers) (DIGEST-MD5)");
 
     private final Map<String, Map<Column, String>> rows = new LinkedHashMap<>();
 
@@ -90,7 +101,7 @@ final class CompatibilityPage {
             String results = cells(row, lines) + " | " + NOTES.getOrDefault(row.getKey(), "");
             names.merge(results, row.getKey(), (first, next) -> first + NEXT_NAME + next);
         }
-        StringBuilder page = new StringBuilder(INTRODUCTION + "| | " + titles + " | |\n|" + rule + "\n");
+        StringBuilder page = new StringBuilder(INTRODUCTION + "| feature | " + titles + " | note |\n|" + rule + "\n");
         names.forEach((results, features) -> page.append("| %s | %s |\n".formatted(features, results)));
         return page.toString();
     }

@@ -48,15 +48,15 @@ record DirectoryHandover(String name, Flavor other, Map<String, String> settings
             AFTER_CRASH,
             TORN_LOG,
             new DirectoryHandover(
-                    "a log without a snapshot, `snapshot.trust.empty`", APACHE, trusting(), Damage.NO_SNAPSHOT),
+                    "a log without a snapshot (with `snapshot.trust.empty`)", APACHE, trusting(), Damage.NO_SNAPSHOT),
             new DirectoryHandover("snapshots compressed by gzip", APACHE, compressed("gz"), Damage.NONE),
             new DirectoryHandover("snapshots compressed by snappy", APACHE, compressed("snappy"), Damage.NONE),
-            new DirectoryHandover("files of 3.9", Flavor.APACHE_3_9, MANY_FILES, Damage.NONE),
-            new DirectoryHandover("files of 3.8", Flavor.APACHE_3_8, MANY_FILES, Damage.NONE),
-            new DirectoryHandover("files of 3.7", Flavor.APACHE_3_7, MANY_FILES, Damage.NONE),
-            new DirectoryHandover("files of 3.6", Flavor.APACHE_3_6, MANY_FILES, Damage.NONE),
-            new DirectoryHandover("files of 3.5", Flavor.APACHE_3_5, MANY_FILES, Damage.NONE),
-            new DirectoryHandover("files of 3.4", Flavor.APACHE_3_4, MANY_FILES, Damage.NONE));
+            new DirectoryHandover("files of ZooKeeper 3.9", Flavor.APACHE_3_9, MANY_FILES, Damage.NONE),
+            new DirectoryHandover("files of ZooKeeper 3.8", Flavor.APACHE_3_8, MANY_FILES, Damage.NONE),
+            new DirectoryHandover("files of ZooKeeper 3.7", Flavor.APACHE_3_7, MANY_FILES, Damage.NONE),
+            new DirectoryHandover("files of ZooKeeper 3.6", Flavor.APACHE_3_6, MANY_FILES, Damage.NONE),
+            new DirectoryHandover("files of ZooKeeper 3.5", Flavor.APACHE_3_5, MANY_FILES, Damage.NONE),
+            new DirectoryHandover("files of ZooKeeper 3.4", Flavor.APACHE_3_4, MANY_FILES, Damage.NONE));
 
     private static final int SESSION_MILLIS = 60_000;
     private static final String LASTING = "/of-a-session-that-goes-on";

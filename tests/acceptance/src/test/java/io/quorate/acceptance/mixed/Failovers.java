@@ -18,12 +18,12 @@ import org.apache.zookeeper.CreateMode;
 
 /// Failovers and restarts, after which all servers must have the same data.
 final class Failovers {
-    private static final Feature DIGESTS = new Feature("digests are equal at every zxid", Failovers::compareDigests);
+    private static final Feature DIGESTS = new Feature("tree checksums match at every zxid", Failovers::compareDigests);
 
     private static final Feature SAME_DATA = new Feature("all servers have the same data", Failovers::agree);
 
     static final List<Feature> FEATURES = List.of(
-            new Feature("the leader fails, another server leads", Failovers::killLeaders),
+            new Feature("a failed leader is replaced", Failovers::killLeaders),
             new Feature("each server is restarted", Failovers::restartEach),
             DIGESTS,
             SAME_DATA);

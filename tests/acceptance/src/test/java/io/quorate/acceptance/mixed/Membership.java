@@ -28,10 +28,10 @@ import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 /// Features of membership, vote weights and authentication between servers. Each needs its own ensemble.
 enum Membership {
     OBSERVERS("observers"),
-    OBSERVER_MASTERS("observers that follow followers"),
+    OBSERVER_MASTERS("observers that get their txns from a follower"),
     WEIGHTS("groups and weights"),
     RECONFIG("servers leave and join by `reconfig`"),
-    REPLACEMENT("servers are replaced one by one, and back"),
+    REPLACEMENT("rolling migration and rollback"),
     TLS("TLS between servers"),
     SASL("SASL between servers");
 

@@ -17,10 +17,10 @@ import java.util.Map;
 /// How a leader synchronizes a learner that is ahead or behind. Servers 1 and 2 have the leader's flavor, and
 /// server 3 the learner's. Server 3 leads at first, so that it can log an uncommitted txn.
 final class Synchronization {
-    static final String AHEAD = "a server with a txn that was never committed";
-    static final String A_LITTLE = "a server that missed 10 txns";
-    static final String MUCH = "a server that missed 700 txns, more than Apache's servers keep in memory";
-    static final String ALL = "a server with an empty disk, and a leader without old logs";
+    static final String AHEAD = "a follower returns with a txn that was never committed";
+    static final String A_LITTLE = "a follower returns after it has missed 10 txns";
+    static final String MUCH = "a follower returns after it has missed 700 txns (more than ZooKeeper caches)";
+    static final String ALL = "a follower returns with an empty disk, and the leader has no old logs";
 
     static final List<String> SITUATIONS = List.of(AHEAD, A_LITTLE, MUCH, ALL);
 

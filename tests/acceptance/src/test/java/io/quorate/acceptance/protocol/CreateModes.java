@@ -41,9 +41,9 @@ final class CreateModes {
             } catch (KeeperException e) {
                 return RawClient.error(e.code().intValue());
             }
-            String number = unused.equals(root + "/unused") ? "" : ", with a number";
+            String number = unused.equals(root + "/unused") ? "" : ". Its name ends in a sequence number";
             if (!isThere(zk, used)) {
-                return "deleted with its session" + number;
+                return "the znode is deleted when its session ends" + number;
             }
             zk.delete(used + "/c", -1);
             createWithChild(zk, root + "/container", CreateMode.CONTAINER);
@@ -61,9 +61,9 @@ final class CreateModes {
 
     private static String after(boolean used, boolean unused) {
         if (used) {
-            return unused ? "stays" : "deleted unless it has had a child";
+            return unused ? "the znode stays until a client deletes it" : "deleted unless it has had a child";
         }
-        return unused ? "deleted after its last child" : "deleted after its TTL";
+        return unused ? "the znode is deleted when its last child is gone" : "the znode is deleted after its TTL";
     }
 
     private static boolean isThere(ZooKeeper zk, String path) throws Exception {

@@ -55,7 +55,7 @@ final class Errors {
     /// Says whether Quorate defines the code.
     private static Row untried(Code code) {
         boolean defined = Stream.of(ErrorCode.values()).anyMatch(ours -> ours.code() == code.intValue());
-        String cell = Row.NOT_TRIED + (defined ? " (it has this code)" : "");
+        String cell = Row.NOT_TRIED + (defined ? ", but Quorate defines the code" : "");
         return new Row(code.name(), String.valueOf(code.intValue()), Row.NOT_TRIED, cell);
     }
 

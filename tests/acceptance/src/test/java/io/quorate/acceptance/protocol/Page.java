@@ -19,37 +19,51 @@ final class Page {
     private static final String INTRODUCTION = """
             # Client protocol
 
-            Quorate supports every operation, watch and error of Apache ZooKeeper 3.10.0. The lists show where both
-            servers react alike, and the tables where they differ. `ProtocolTableTest` writes this page.
+            Quorate supports every operation, watch and error of Apache ZooKeeper 3.10.0. `ProtocolTableTest` sends the
+            same requests to ZooKeeper and to Quorate, and writes the results to this page.
 
-            Both servers are standalone unless noted, with `extendedTypesEnabled`, `enforceQuota` and
-            `extensionOperations`. `yes`: the reply has no error; `closed`: the server closes the connection; `–`: not tested here.
+            In each section, the list shows where ZooKeeper and Quorate behave the same. If there are differences, a
+            table follows the list. The number after a name is its code in the protocol. "Not tested here" means that
+            `ProtocolTableTest` does not try the feature.
+
+            The tested servers are standalone, unless an entry says otherwise. The keys `extendedTypesEnabled`,
+            `enforceQuota` and `extensionOperations` are set to `true`. Quorate runs without SASL and TLS in this test.
             """;
 
     private static final Map<String, String> WORDS = Map.of(
-            OPERATIONS, "With valid arguments, from a client with permission.",
-            CREATE_MODES, "When the znode is deleted, and whether its name gets a number.",
+            OPERATIONS, "The test sends each operation with valid arguments, from an authorized client.",
+            CREATE_MODES, "The mode in which a client creates a znode decides when the znode is deleted.",
             WATCHES,
-                    "The events of one watch while a child `/c` of the watched znode is created, changed and deleted, the"
-                            + " znode itself is changed twice and deleted, and comes back.",
-            REMOVALS, "Which of the watches above a type removes, and the events that follow.",
-            STATES, "Whether ZooKeeper's client reports them.",
-            SCHEMES_IN_ACLS, "A valid ACL entry of the scheme, from a client with a digest identity.",
-            SCHEMES_IN_PACKETS, "An auth packet with valid credentials.",
-            ERRORS, "The reply to a request that provokes the error.");
+                    "The test sets one watch on a znode. Then it creates, changes and deletes the child "
+                            + "`/c`.\nFinally, it changes the watched znode twice, deletes that znode, and creates "
+                            + "it again.\nThe list shows the events for each kind of watch, in their order.",
+            REMOVALS, "A `removeWatches` request names one of the following watcher types.",
+            STATES, "ZooKeeper's Java client reports the following connection states to its watchers.",
+            SCHEMES_IN_ACLS,
+                    "The test logs in with `digest`. For each scheme, it then creates a znode whose ACL "
+                            + "uses that scheme.",
+            SCHEMES_IN_PACKETS,
+                    "For each scheme, the test sends valid credentials as `addauth` does.\nClients log in "
+                            + "with `sasl` and `x509` through SASL and TLS, not through `addauth`.",
+            ERRORS, "For each error code, the test sends a request that should cause the error.");
 
-    private static final String ONLY_CLIENTS = "raised by clients";
-    private static final String EXTENSION = "[ClickHouse Keeper's](decisions/extension-operations.md); off by default";
-    private static final String NO_SASL = "if configured: [security](security.md)";
+    private static final String ONLY_CLIENTS = "the client library raises these errors, not the server";
+    private static final String EXTENSION =
+            "an [operation of ClickHouse Keeper](decisions/extension-operations.md). Quorate needs "
+                    + "`extensionOperations=true`";
+    private static final String NO_SASL = "works with Quorate if you [configure SASL](security.md#sasl-for-clients)";
 
     private static final Map<String, Map<String, String>> NOTES = Map.of(
             OPERATIONS,
                     Map.ofEntries(
-                            Map.entry("notification", "sent by servers"),
-                            Map.entry("error", "in txn logs only"),
-                            Map.entry("createSession", "between servers; clients send a handshake"),
-                            Map.entry("deleteContainer", "between servers"),
-                            Map.entry("check", "in a multi"),
+                            Map.entry("notification", "servers use this code to send watch events"),
+                            Map.entry("error", "this code marks a failed write in the txn log"),
+                            Map.entry(
+                                    "createSession",
+                                    "only servers send this code; a client opens its session with a handshake"),
+                            Map.entry("deleteContainer", "this code is used only between servers"),
+                            Map.entry("check", "as part of a `multi` request"),
+                            Map.entry("reconfig", "the test does not set `reconfigEnabled=true`"),
                             Map.entry("sasl", NO_SASL),
                             Map.entry("filteredList", EXTENSION),
                             Map.entry("checkNotExists", EXTENSION),
@@ -61,18 +75,19 @@ final class Page {
                             Map.entry("listRecursive", EXTENSION)),
             STATES,
                     Map.of(
-                            "Unknown", "no longer used by clients",
-                            "NoSyncConnected", "no longer used by clients",
-                            "ConnectedReadOnly", "with `readonlymode.enabled`, where there is no leader",
+                            "Unknown", "clients no longer use these states",
+                            "NoSyncConnected", "clients no longer use these states",
+                            "ConnectedReadOnly", "if the server has `readonlymode.enabled=true` and no leader",
                             "Disconnected",
-                                    "with Quorate, [not at an election](failover.md#differences-from-zookeeper)",
+                                    "with Quorate, clients [stay connected during an "
+                                            + "election](failover.md#differences-from-zookeeper)",
                             "SaslAuthenticated", NO_SASL),
             SCHEMES_IN_ACLS,
                     Map.of(
-                            "key", "a sample of Apache's",
+                            "key", "`key` is an example scheme that only ZooKeeper includes",
                             "sasl", NO_SASL,
-                            "x509", "with TLS for clients"),
-            SCHEMES_IN_PACKETS, Map.of("key", "a sample of Apache's"),
+                            "x509", "works with Quorate if you configure TLS for clients"),
+            SCHEMES_IN_PACKETS, Map.of("key", "`key` is an example scheme that only ZooKeeper includes"),
             ERRORS,
                     Map.ofEntries(
                             Map.entry("SYSTEMERROR", ONLY_CLIENTS),
@@ -80,22 +95,32 @@ final class Page {
                             Map.entry("CONNECTIONLOSS", ONLY_CLIENTS),
                             Map.entry("OPERATIONTIMEOUT", ONLY_CLIENTS),
                             Map.entry("INVALIDCALLBACK", ONLY_CLIENTS),
-                            Map.entry("UNKNOWNSESSION", "between servers"),
+                            Map.entry("UNKNOWNSESSION", "this code is used only between servers"),
                             Map.entry("APIERROR", ONLY_CLIENTS),
                             Map.entry("REQUESTTIMEOUT", ONLY_CLIENTS),
-                            Map.entry("RUNTIMEINCONSISTENCY", "for the operations of a multi after the failed one"),
-                            Map.entry("SESSIONEXPIRED", "in handshakes, and from leaders"),
+                            Map.entry(
+                                    "RUNTIMEINCONSISTENCY",
+                                    "when one operation of a `multi` fails, each later operation gets the error"),
+                            Map.entry("SESSIONEXPIRED", "the client uses a session that has expired"),
                             Map.entry(
                                     "SESSIONMOVED",
-                                    "between servers, which close the old connection; Quorate also [logs it](failover.md#differences-from-zookeeper) when a session moves"),
-                            Map.entry("NOTREADONLY", "with `readonlymode.enabled`, where there is no leader"),
-                            Map.entry("EPHEMERALONLOCALSESSION", "with `localSessionsEnabled`, in an ensemble"),
-                            Map.entry("NEWCONFIGNOQUORUM", "with `reconfig`"),
-                            Map.entry("RECONFIGINPROGRESS", "with `reconfig`"),
-                            Map.entry("SESSIONCLOSEDREQUIRESASLAUTH", "with `enforce.auth.enabled`"),
+                                    "the session has moved to another server, so the old server closes "
+                                            + "its connection. Quorate also records each move [in the txn "
+                                            + "log](failover.md#differences-from-zookeeper) with this code"),
+                            Map.entry("NOTREADONLY", "if the server has `readonlymode.enabled=true` and no leader"),
+                            Map.entry(
+                                    "EPHEMERALONLOCALSESSION",
+                                    "if a local session tries to create an ephemeral znode; tested in an "
+                                            + "ensemble with `localSessionsEnabled`"),
+                            Map.entry("NEWCONFIGNOQUORUM", "a `reconfig` would leave no working quorum"),
+                            Map.entry("RECONFIGINPROGRESS", "an earlier `reconfig` has not finished"),
+                            Map.entry(
+                                    "SESSIONCLOSEDREQUIRESASLAUTH",
+                                    "if `enforce.auth.enabled=true` and the client has not logged in"),
                             Map.entry(
                                     "THROTTLEDOP",
-                                    "needs `request_throttle_max_requests` and `throttled_op_wait_time`")));
+                                    "a request has waited longer than `throttled_op_wait_time`. The error"
+                                            + " occurs only if you also set `request_throttle_max_requests`")));
 
     private Page() {}
 
@@ -117,7 +142,7 @@ final class Page {
         for (Row row : rows) {
             if (row.apache().equals(row.quorate())) {
                 String number = row.number().isEmpty() ? "" : " (" + row.number() + ")";
-                String result = row.quorate().replace(row.name() + number, "this error");
+                String result = row.quorate().replace(row.name() + number, "the server returns the error");
                 String note = notes.containsKey(row.name()) ? " (" + notes.get(row.name()) + ")" : "";
                 namesByResult.merge(result + note, "`" + row.name() + "`" + number, (a, b) -> a + ", " + b);
             }
@@ -134,6 +159,6 @@ final class Page {
                 .collect(Collectors.joining());
         return lines.isEmpty()
                 ? ""
-                : "\n| | number | ZooKeeper | Quorate | |\n| --- | --- | --- | --- | --- |\n" + lines;
+                : "\n| name | code | ZooKeeper | Quorate | note |\n| --- | --- | --- | --- | --- |\n" + lines;
     }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A session that sends requests without a client library.
 public final class RawClient implements AutoCloseable {
-    static final String SUCCESS = "yes";
+    static final String SUCCESS = "supported";
 
     private static final int TIMEOUT_MILLIS = 60_000;
 
@@ -59,7 +59,7 @@ public final class RawClient implements AutoCloseable {
         if (reply.errorCode() == 0) {
             return SUCCESS;
         }
-        return error(reply.errorCode()) + (isClosed() ? ", closed" : "");
+        return error(reply.errorCode()) + (isClosed() ? ", then the connection closes" : "");
     }
 
     static String error(int code) {

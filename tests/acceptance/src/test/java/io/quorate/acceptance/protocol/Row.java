@@ -4,7 +4,7 @@ package io.quorate.acceptance.protocol;
 ///
 /// @param number on the wire; empty if it has none
 record Row(String name, String number, String apache, String quorate) {
-    static final String NOT_TRIED = "–";
+    static final String NOT_TRIED = "not tested here";
 
     static Row untried(String name, int number) {
         return new Row(name, String.valueOf(number), NOT_TRIED, NOT_TRIED);

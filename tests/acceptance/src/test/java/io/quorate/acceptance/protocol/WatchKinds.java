@@ -29,7 +29,7 @@ final class WatchKinds {
     private record Kind(String name, Object number, WatchSetter setter) {}
 
     /// The znode is not there yet.
-    private static final Kind ABSENT = new Kind("exists, of none", "", ZooKeeper::exists);
+    private static final Kind ABSENT = new Kind("exists (on a missing znode)", "", ZooKeeper::exists);
 
     private WatchKinds() {}
 
@@ -72,9 +72,10 @@ final class WatchKinds {
             zk.delete(root, -1);
             acting.create(root);
             awaitEvents(watching.zk());
-            return String.join(", ", watcher.ofZnodes())
-                    .replace(root + "/", "/")
-                    .replace(" " + root, "");
+            return "the watcher gets "
+                    + String.join(", ", watcher.ofZnodes())
+                            .replace(root + "/", "/")
+                            .replace(" " + root, "");
         }
     }
 
@@ -107,11 +108,11 @@ final class WatchKinds {
                 kind.setter().leave(client.zk(), path, event -> told.add(event.getType()));
                 client.zk().removeAllWatches(path, type, false);
                 Eventually.holds("the watcher is notified", () -> !told.isEmpty());
-                taken.add(kind.name() + ": " + told.getFirst());
+                taken.add("\n  - a watch set with `" + kind.name() + "`; the watcher gets " + told.getFirst());
             } catch (KeeperException.NoWatcherException e) {
                 // This type does not remove this kind of watch.
             }
         }
-        return String.join(", ", taken);
+        return "this type removes" + String.join("", taken);
     }
 }

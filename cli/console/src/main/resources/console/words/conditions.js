@@ -98,6 +98,8 @@ export const CONDITIONS = {
   'The ensemble has no spare voter: with the voters %s, one failure can stop it.':
     '集群没有冗余：投票服务器为 %s，一台故障就可能中断服务。',
   'Run three or five voters.': '请部署三台或五台投票服务器。',
+  'Let at least three servers vote, with equal weights. After a recovery, complete the steps in docs/troubleshooting.md#the-majority-is-lost.':
+    '请让至少三台服务器以相同权重参与投票。如果刚做过恢复，请完成 docs/troubleshooting.md#the-majority-is-lost 中的其余步骤。',
   'The ensemble has no spare voter: only %s of %s voters are in sync.':
     '集群没有冗余：%2$s 台投票服务器中只有 %1$s 台已同步。',
   'Bring the other voters back. Until then, do not stop or restart a server.':

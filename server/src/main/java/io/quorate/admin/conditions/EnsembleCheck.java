@@ -126,7 +126,10 @@ public record EnsembleCheck(
                     Sentence.of(
                             "The ensemble has no spare voter: with the voters %s, one failure can stop it.",
                             Amounts.list(status.inSync())),
-                    Sentence.of("Run three or five voters."));
+                    status.config().members().size() < 3
+                            ? Sentence.of("Run three or five voters.")
+                            : Sentence.of(
+                                    "Let at least three servers vote, with equal weights. After a recovery, complete the steps in docs/troubleshooting.md#the-majority-is-lost."));
         }
         return ConditionKind.NO_SPARE_VOTER.with(
                 Sentence.of(

@@ -79,11 +79,11 @@ final class KeyReferenceTest {
 
     private static List<String> cells(List<Key> row) {
         Key first = row.getFirst();
-        assertThat(row).as("keys of one row").allMatch(key -> mark(key).equals(mark(first)));
+        assertThat(row).as("keys of one row").allMatch(key -> whenApplied(key).equals(whenApplied(first)));
         String names = ReferencePage.quoted(row.stream().map(Key::name).toList());
         return first.is(Trait.WITHOUT_EFFECT)
                 ? List.of(names, first.meaning())
-                : List.of(names, defaults(row), first.meaning() + mark(first));
+                : List.of(names, defaults(row), first.meaning(), whenApplied(first));
     }
 
     private static String defaults(List<Key> row) {
@@ -96,8 +96,11 @@ final class KeyReferenceTest {
         return shown.replace("``", "-");
     }
 
-    private static String mark(Key key) {
-        return (key.is(Trait.RELOADABLE) ? " ↻" : "") + (key.is(Trait.WATCHED) ? " auto" : "");
+    private static String whenApplied(Key key) {
+        if (key.is(Trait.WATCHED)) {
+            return "automatically";
+        }
+        return key.is(Trait.RELOADABLE) ? "on reload" : "on restart";
     }
 
     @Test

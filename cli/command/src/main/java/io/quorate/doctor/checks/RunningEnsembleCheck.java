@@ -151,8 +151,10 @@ public record RunningEnsembleCheck(List<RunningServer> servers, List<RunningServ
             findings.error(
                     names("standalone"),
                     "It runs standalone, so the other servers never see its writes.",
-                    "To make it a member, first export the znodes that only this server has. Stop it, move " + DataDirectory.VERSION_DIRECTORY + " aside in its dataDir and dataLogDir, and add the server.N lines to its configuration."
-+ " Then start it, and import the znodes.");
+                    "To make it a member, first export the znodes that only this server has. Stop it, move "
+                            + DataDirectory.VERSION_DIRECTORY
+                            + " aside in its dataDir and dataLogDir, and add the server.N lines to its configuration."
+                            + " Then start it, and import the znodes.");
         } else if (leaders == 0
                 && alone == 0
                 && servers.stream().anyMatch(RunningServer::answersAtAll)

@@ -1,39 +1,28 @@
 package io.quorate.acceptance.diagnoses;
 
-import org.apache.zookeeper.CreateMode;
-
-import static io.quorate.acceptance.diagnoses.Reported.find;
-
-import static io.quorate.acceptance.diagnoses.Reported.awaitEnd;
-
 import static io.quorate.acceptance.diagnoses.Reported.advice;
-
+import static io.quorate.acceptance.diagnoses.Reported.awaitEnd;
+import static io.quorate.acceptance.diagnoses.Reported.find;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Flood;
-import io.quorate.acceptance.harness.HangingDisk;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.acceptance.harness.Volume;
 import io.quorate.acceptance.secure.TlsFiles;
-import io.quorate.admin.conditions.Condition;
-import io.quorate.admin.conditions.ConditionJson;
 import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
 import io.quorate.harness.TcpProxy;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.apache.zookeeper.CreateMode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -73,6 +62,20 @@ final class AdviceTest extends OnTestbed {
     }
 
     @Test
+    void weightsAreMadeEqual() throws Exception {
+        Ensemble ensemble = testbed.ensemble(
+                        3, Flavor.QUORATE, Map.of("group.1", "1:2:3", "weight.1", "0", "weight.2", "0"))
+                .start();
+        assertThat(advice(ensemble.member(3), ConditionKind.NO_SPARE_VOTER)).contains("equal weights");
+
+        ensemble.restartEachWith("weight.1=1\nweight.2=1");
+        ensemble.member(3).stop();
+        StockClient.createThrough(ensemble.leader(), "/without-3");
+        ensemble.start();
+        awaitEnd(ensemble.leader(), ConditionKind.NO_SPARE_VOTER);
+    }
+
+    @Test
     void aServerThatDoesNotReachTheServingMajorityAdvisesNoRecovery() throws Exception {
         Ensemble ensemble = testbed.proxiedEnsemble(3, Map.of()).startLedBy(3);
         Member late = ensemble.member(1);
@@ -96,9 +99,9 @@ final class AdviceTest extends OnTestbed {
         StockClient client = testbed.connect(server);
         client.zk().addAuthInfo("digest", "app:secret".getBytes(StandardCharsets.UTF_8));
         for (int i = 0; i < 1_000; i++) {
-client.create("/mine-" + i, CreateMode.EPHEMERAL);
-}
-Eventually.holds("the client is named", () -> {
+            client.create("/mine-" + i, CreateMode.EPHEMERAL);
+        }
+        Eventually.holds("the client is named", () -> {
             for (int i = 0; i < 10_000; i++) {
                 client.zk().exists("/missing-" + i, true, (_, _, _, _) -> {}, null);
             }
@@ -109,7 +112,7 @@ Eventually.holds("the client is named", () -> {
         assertThat(advice(server, ConditionKind.CLIENT_LOAD)).contains("quorate clients", "limit");
         assertThat(advice(server, ConditionKind.CLIENT_WATCHES)).contains("never removed");
         assertThat(advice(server, ConditionKind.CLIENT_EPHEMERALS)).contains("when their session ends");
-assertThat(clients(server)).contains("digest:app");
+        assertThat(clients(server)).contains("digest:app");
         String _ = clients(server, "limit", "digest:app", 10);
         String _ = clients(server, "refuse", "digest:app", "--for", "1d", "--yes");
 
@@ -125,7 +128,9 @@ assertThat(clients(server)).contains("digest:app");
                 ConditionKind.CLIENT_LIMITED,
                 ConditionKind.CLIENT_REFUSED,
                 ConditionKind.CLIENT_LOAD,
-                ConditionKind.CLIENT_WATCHES, ConditionKind.CLIENT_EPHEMERALS); }
+                ConditionKind.CLIENT_WATCHES,
+                ConditionKind.CLIENT_EPHEMERALS);
+    }
 
     @Test
     void theLimitOfConnectionsIsRaised() throws Exception {

@@ -1,66 +1,34 @@
 package io.quorate.acceptance.diagnoses;
 
-import java.io.IOException;
-
-import java.time.Instant;
-
-import io.quorate.acceptance.harness.StockClient;
-
-import java.nio.file.attribute.PosixFilePermissions;
-
-import io.quorate.harness.Eventually;
-
-import java.util.Map;
-
-import java.util.HexFormat;
-
-import io.quorate.admin.conditions.ConditionKind;
-
-import java.nio.charset.StandardCharsets;
-
-import io.quorate.acceptance.harness.OnTestbed;
-
-import java.time.Duration;
-
-import io.quorate.acceptance.harness.HangingDisk;
-
-import org.junit.jupiter.api.condition.EnabledOnOs;
-
-import java.nio.file.Files;
-
-import org.junit.jupiter.api.Tag;
-
-import java.util.List;
-
-import org.junit.jupiter.api.Test;
-
-import org.apache.zookeeper.CreateMode;
-
-import io.quorate.acceptance.load.Digests;
-
-import java.util.zip.CRC32;
-
-import org.junit.jupiter.api.condition.OS;
-
-import io.quorate.harness.Command;
-
-import io.quorate.acceptance.harness.Volume;
-
-import io.quorate.acceptance.harness.Flood;
-
-import io.quorate.acceptance.harness.Flavor;
-
-import io.quorate.acceptance.harness.DataFiles;
-
-import io.quorate.acceptance.harness.Ensemble;
-
-import io.quorate.acceptance.harness.Member;
-
+import static io.quorate.acceptance.diagnoses.Reported.advice;
+import static io.quorate.acceptance.diagnoses.Reported.awaitEnd;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static io.quorate.acceptance.diagnoses.Reported.awaitEnd;
-
-import static io.quorate.acceptance.diagnoses.Reported.advice;
+import io.quorate.acceptance.harness.DataFiles;
+import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Flood;
+import io.quorate.acceptance.harness.HangingDisk;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
+import io.quorate.acceptance.harness.StockClient;
+import io.quorate.acceptance.harness.Volume;
+import io.quorate.admin.conditions.ConditionKind;
+import io.quorate.harness.Eventually;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.zip.CRC32;
+import org.apache.zookeeper.CreateMode;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /// Like {@link AdviceTest}, for the conditions of disks and files.
 @Tag("long")
@@ -100,70 +68,78 @@ final class DiskAdviceTest extends OnTestbed {
         awaitEnd(server, ConditionKind.DISK_LOW, ConditionKind.SNAPSHOT_FAILED);
     }
 
+    @Test
+    void aSlowDiskIsRelieved() throws Exception {
+        Member server = testbed.ensemble(1, Flavor.QUORATE, Map.of()).member(1);
+        var disk = testbed.closing(new HangingDisk(server));
+        server.start();
+        StockClient client = testbed.connect(server);
+        disk.slowDown(200);
+        for (int i = 0; i < 20; i++) {
+            client.create("/slow-" + i);
+        }
+        assertThat(advice(server, ConditionKind.SLOW_FLUSHES)).startsWith("Find what else uses the disk");
 
-@Test
-void aSlowDiskIsRelieved() throws Exception {
-Member server = testbed.ensemble(1, Flavor.QUORATE, Map.of()).member(1);
-var disk = testbed.closing(new HangingDisk(server));
-server.start();
-StockClient client = testbed.connect(server);
-disk.slowDown(200);
-for (int i = 0; i < 20; i++) {
-client.create("/slow-" + i);
-}
-assertThat(advice(server, ConditionKind.SLOW_FLUSHES)).startsWith("Find what else uses the disk");
+        disk.resume();
+        for (int i = 0; i < 100; i++) {
+            client.create("/fast-" + i);
+        }
+        awaitEnd(server, ConditionKind.SLOW_FLUSHES);
+    }
 
-disk.resume();
-for (int i = 0; i < 100; i++) {
-client.create("/fast-" + i);
-}
-awaitEnd(server, ConditionKind.SLOW_FLUSHES);
-}
+    @Test
+    void permissionsAreCorrected() throws Exception {
+        Member server = testbed.ensemble(
+                        1,
+                        Flavor.QUORATE,
+                        Map.of("snapCount", "10", "fileCheckBytesPerSecond", "100000000", "preAllocSize", "64"))
+                .member(1);
+        server.setDirectories(server.dataDirectory(), server.directory().resolve("log"));
+        // With its capabilities, root ignores permissions.
+        String prefix =
+                System.getProperty("user.name").equals("root") ? "setpriv --inh-caps=-all --bounding-set=-all" : "";
+        var _ = testbed.start(
+                testbed.script("quorate", "server", server.config()).withLimits("set -- " + prefix + " \"$@\""));
+        StockClient client = testbed.connect(server);
+        Eventually.holds("there are old snapshots", () -> {
+            client.create("/item-", CreateMode.PERSISTENT_SEQUENTIAL);
+            return server.data().snapshots().size() > 5;
+        });
+        Files.setPosixFilePermissions(server.versionTwo(), PosixFilePermissions.fromString("r-x------"));
+        DataFiles.append(server.config(), "\nautopurge.purgeInterval=1s\n");
+        assertThat(advice(server, ConditionKind.PURGE_FAILED)).startsWith("Check the permissions of dataDir");
+        DataFiles.flip(server.data().snapshots().getLast(), 100);
+        assertThat(advice(server, ConditionKind.DAMAGED_FILE)).contains("check the disk");
 
-@Test
-void permissionsAreCorrected() throws Exception {
-Member server = testbed.ensemble(1, Flavor.QUORATE, Map.of("snapCount", "10", "fileCheckBytesPerSecond", "100000000", "preAllocSize", "64")).member(1);
-server.setDirectories(server.dataDirectory(), server.directory().resolve("log"));
-// With its capabilities, root ignores permissions.
-String prefix = System.getProperty("user.name").equals("root") ? "setpriv --inh-caps=-all --bounding-set=-all" : "";
-var _ = testbed.start(testbed.script("quorate", "server", server.config()).withLimits("set -- " + prefix + " \"$@\""));
-StockClient client = testbed.connect(server);
-Eventually.holds("there are old snapshots", () -> {
-client.create("/item-", CreateMode.PERSISTENT_SEQUENTIAL);
-return server.data().snapshots().size() > 5;
-});
-Files.setPosixFilePermissions(server.versionTwo(), PosixFilePermissions.fromString("r-x------"));
-DataFiles.append(server.config(), "\nautopurge.purgeInterval=1s\n");
-assertThat(advice(server, ConditionKind.PURGE_FAILED)).startsWith("Check the permissions of dataDir");
-DataFiles.flip(server.data().snapshots().getLast(), 100);
-assertThat(advice(server, ConditionKind.DAMAGED_FILE)).contains("check the disk");
+        Files.setPosixFilePermissions(server.versionTwo(), PosixFilePermissions.fromString("rwx------"));
+        awaitEnd(server, ConditionKind.PURGE_FAILED, ConditionKind.DAMAGED_FILE);
+        assertThat(advice(server, ConditionKind.DAMAGE_HEALED)).startsWith("Check the disk");
+    }
 
-Files.setPosixFilePermissions(server.versionTwo(), PosixFilePermissions.fromString("rwx------"));
-awaitEnd(server, ConditionKind.PURGE_FAILED, ConditionKind.DAMAGED_FILE);
-assertThat(advice(server, ConditionKind.DAMAGE_HEALED)).startsWith("Check the disk");
-}
+    @Test
+    void aBackupIsTakenOrExpectedLessOften() throws Exception {
+        Member server = testbed.ensemble(Flavor.QUORATE).startLedBy(3).member(1);
+        StockClient.createThrough(server, "/a");
+        server.stop();
+        recordBackup(server, Instant.now().minus(Duration.ofDays(3)));
+        server.start();
+        assertThat(advice(server, ConditionKind.BACKUP_OLD)).contains("raise backupWarningHours");
+        server.configure("backupWarningHours=100");
+        awaitEnd(server, ConditionKind.BACKUP_OLD);
 
-@Test
-void aBackupIsTakenOrExpectedLessOften() throws Exception {
-Member server = testbed.standalone(Flavor.QUORATE, Map.of());
-StockClient.createThrough(server, "/a");
-server.stop();
-recordBackup(server, Instant.now().minus(Duration.ofDays(3)));
-server.start();
-assertThat(advice(server, ConditionKind.BACKUP_OLD)).contains("raise backupWarningHours");
-server.configure("backupWarningHours=100");
-awaitEnd(server, ConditionKind.BACKUP_OLD);
+        server.configure("backupWarningHours=48");
+        assertThat(advice(server, ConditionKind.BACKUP_OLD)).startsWith("Check the job that takes the backups");
+        String _ = testbed.quorate("backup", "backups", "--config", server.config())
+                .succeeded();
+        awaitEnd(server, ConditionKind.BACKUP_OLD);
+    }
 
-server.configure("backupWarningHours=48");
-assertThat(advice(server, ConditionKind.BACKUP_OLD)).startsWith("Check the job that takes the backups");
-String _ = testbed.quorate("backup", "backups", "--config", server.config()).succeeded();
-awaitEnd(server, ConditionKind.BACKUP_OLD);
-}
-
-private static void recordBackup(Member server, Instant taken) throws IOException {
-String lines = "lastBackup " + taken.toEpochMilli() + "\n";
-var checksum = new CRC32();
-checksum.update(lines.getBytes(StandardCharsets.UTF_8));
-Files.writeString(server.versionTwo().resolve("roster"), lines + HexFormat.of().toHexDigits((int) checksum.getValue()) + "\n");
-}
+    private static void recordBackup(Member server, Instant taken) throws IOException {
+        String lines = "lastBackup " + taken.toEpochMilli() + "\n";
+        var checksum = new CRC32();
+        checksum.update(lines.getBytes(StandardCharsets.UTF_8));
+        Files.writeString(
+                server.versionTwo().resolve("roster"),
+                lines + HexFormat.of().toHexDigits((int) checksum.getValue()) + "\n");
+    }
 }

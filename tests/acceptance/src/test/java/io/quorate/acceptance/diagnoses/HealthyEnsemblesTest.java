@@ -1,11 +1,8 @@
 package io.quorate.acceptance.diagnoses;
 
-import org.junit.jupiter.params.provider.CsvSource;
-
-import io.quorate.acceptance.harness.DataFiles;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.harness.DataFiles;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
@@ -30,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A healthy ensemble of any supported shape raises nothing.
@@ -104,7 +102,8 @@ final class HealthyEnsemblesTest extends OnTestbed {
     }
 
     @ParameterizedTest
-    @CsvSource({"false,yes", "true,yes", "true,no"}) void fromInit(boolean secure, String leaderServes) throws Exception {
+    @CsvSource({"false,yes", "true,yes", "true,no"})
+    void fromInit(boolean secure, String leaderServes) throws Exception {
         int port = secure ? 2281 : 2181;
         int offset = Ports.reserve(Stream.of(port, 2888, 3888, 7000, 8080)
                         .map(each -> each - 8080)
@@ -117,7 +116,8 @@ final class HealthyEnsemblesTest extends OnTestbed {
         List<Path> configs = hosts.stream()
                 .map(host -> root.resolve("hosts/" + host + "/conf/zoo.cfg"))
                 .toList();
-        for (Path config : configs) { DataFiles.append(config, "\nleaderServes=" + leaderServes + "\n");
+        for (Path config : configs) {
+            DataFiles.append(config, "\nleaderServes=" + leaderServes + "\n");
             var _ = testbed.start(testbed.script("quorate", "server", config));
         }
         var diagnoses = new Diagnoses(
@@ -177,19 +177,22 @@ final class HealthyEnsemblesTest extends OnTestbed {
         assertThat(leader.page("/commands/leader")).containsIgnoringWhitespaces("\"is_leader\":true");
     }
 
-@Test
-void clientsAreSpreadOverTheFollowersOfADedicatedLeader() throws Exception {
-Ensemble ensemble = testbed.ensemble(3, Flavor.QUORATE, HTTP).asProcesses();
-Diagnoses diagnoses = start(ensemble, "leaderServes=no");
-Member restarted = ensemble.followers().getFirst();
-restarted.stop();
-for (int i = 0; i < 12; i++) {
-var _ = testbed.closing(StockClient.connect(ensemble));
-}
-restarted.start();
-diagnoses.awaitInSync();
+    @Test
+    void clientsAreSpreadOverTheFollowersOfADedicatedLeader() throws Exception {
+        Ensemble ensemble = testbed.ensemble(3, Flavor.QUORATE, HTTP).asProcesses();
+        Diagnoses diagnoses = start(ensemble, "leaderServes=no");
+        Member restarted = ensemble.members().stream()
+                .filter(member -> member.mode().isPresent())
+                .findFirst()
+                .orElseThrow();
+        restarted.stop();
+        for (int i = 0; i < 12; i++) {
+            var _ = testbed.closing(StockClient.connect(ensemble));
+        }
+        restarted.start();
+        diagnoses.awaitInSync();
 
-String _ = diagnoses.run("rebalance").succeeded();
-assertThat(restarted.metric("zk_num_alive_connections")).isGreaterThan(3);
-}
+        String _ = diagnoses.run("rebalance").succeeded();
+        assertThat(restarted.metric("zk_num_alive_connections")).isGreaterThan(3);
+    }
 }

@@ -1,20 +1,13 @@
 package io.quorate.acceptance.diagnoses;
 
-import java.io.IOException;
-
-import io.quorate.harness.Eventually;
-
-import java.time.Duration;
-
-import java.util.Optional;
-
-import io.quorate.admin.conditions.ConditionJson;
-
-import io.quorate.admin.conditions.ConditionKind;
-
-import io.quorate.admin.conditions.Condition;
-
 import io.quorate.acceptance.harness.Member;
+import io.quorate.admin.conditions.Condition;
+import io.quorate.admin.conditions.ConditionJson;
+import io.quorate.admin.conditions.ConditionKind;
+import io.quorate.harness.Eventually;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
 
 /// The conditions that a server reports.
 final class Reported {
@@ -37,8 +30,8 @@ final class Reported {
 
     static void awaitEnd(Member member, ConditionKind... kinds) {
         for (ConditionKind kind : kinds) {
-            Eventually.holds(kind + " ends", LONGEST_END, () -> find(member, kind).isEmpty());
+            Eventually.holds(
+                    kind + " ends", LONGEST_END, () -> find(member, kind).isEmpty());
         }
     }
-
 }

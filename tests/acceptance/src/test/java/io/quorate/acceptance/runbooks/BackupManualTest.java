@@ -18,12 +18,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Runs the commands of `docs/backup.md` on three servers. Only the directories and the example zxid are replaced.
+/// Runs the commands of `docs/backup.md` on three servers. Only directories, ports and the example zxid are replaced.
 final class BackupManualTest extends OnTestbed {
     private static final List<Integer> IDS = List.of(1, 2, 3);
     private static final String EXAMPLE_ZXID = "0x10000002a";
@@ -31,6 +33,7 @@ final class BackupManualTest extends OnTestbed {
     private final List<Integer> clientPorts =
             Stream.generate(Ports::reserve).limit(IDS.size()).toList();
 
+    private final int temporaryPort = Ports.reserve();
     private String zxid = EXAMPLE_ZXID;
 
     private Path home(int id) {
@@ -65,10 +68,14 @@ final class BackupManualTest extends OnTestbed {
     @AfterEach
     void stopServers() {
         IDS.forEach(id -> command(id, "bin/zkServer.sh stop").run());
+        var _ = command(1, "[ ! -d past ] || bin/zkServer.sh stop \"$PWD/past/zoo.cfg\"")
+                .run();
     }
 
     private Command command(int id, String line) {
-        String here = line.replace("/backups/ours", testbed.directory() + "/backup")
+        String here = line.replace("2199", Integer.toString(temporaryPort))
+                .replace("zk1:2181", "127.0.0.1:" + clientPorts.getFirst())
+                .replace("/backups/ours", testbed.directory() + "/backup")
                 .replace("/var/lib/zookeeper", home(id) + "/data")
                 .replace(EXAMPLE_ZXID, zxid);
         return Flavor.withTestJvmFlags(Command.of("bash", "-o", "pipefail", "-c", here))
@@ -87,6 +94,15 @@ final class BackupManualTest extends OnTestbed {
                             printed.append(command(id, line.strip()).run().succeeded()));
         }
         return printed.toString();
+    }
+
+    private void findFirstDeletion(String step) {
+        zxid = Pattern.compile("zxid (0x\\w+)")
+                .matcher(type(step))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
     }
 
     private StockClient connect(int id) {
@@ -114,12 +130,7 @@ final class BackupManualTest extends OnTestbed {
             deletedAt = client.zk().exists("/", false).getPzxid();
         }
 
-        zxid = Pattern.compile("zxid (0x\\w+)")
-                .matcher(type(steps.get(2)))
-                .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1);
+        findFirstDeletion(steps.get(2));
         String _ = type(steps.get(3));
         assertThat(type(steps.get(4)).lines().filter(line -> line.startsWith("Restored the state of ")))
                 .hasSize(3)
@@ -137,5 +148,29 @@ final class BackupManualTest extends OnTestbed {
         assertThat(type(steps.get(6)))
                 .contains("chapter-2 begins", "Complete up to 0x3e9")
                 .containsPattern("Can be restored from .* to .*\\(0x1.*\nCan be restored from .*\\(0x3e9");
+    }
+
+    @Test
+    @Tag("long")
+    void oneSubtreeComesBackAndLaterWritesStay() throws Exception {
+        install();
+        String[] sections = Files.readString(home(1).resolve("docs/backup.md")).split("\n## ", -1);
+        String[] steps = sections[1].split("\n\\d\\. ", -1);
+        String _ = type(steps[5]);
+        try (StockClient client = connect(1)) {
+            client.create("/app");
+            String _ = type(sections[0]);
+            client.create("/app/important", new byte[] {-1});
+            client.create("/app/alive", CreateMode.EPHEMERAL);
+            ZKUtil.deleteRecursive(client.zk(), "/app", 10);
+            client.create("/later");
+
+            findFirstDeletion(steps[2]);
+            String _ = type(sections[2]);
+
+            assertThat(client.zk().getChildren("/", false)).contains("later");
+            assertThat(client.zk().getChildren("/app", false)).containsExactly("important");
+            assertThat(client.zk().getData("/app/important", false, null)).containsExactly(-1);
+        }
     }
 }

@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The JVM flags of a server from `java.env` and `zookeeper-env.sh` beside its zoo.cfg. The files are read, not
 /// run, so flags that they compute are missing.
@@ -32,15 +33,19 @@ public record JvmFlags(List<Path> sources, List<String> words) {
         words = List.copyOf(words);
     }
 
+    /// The readable files, in the order in which the scripts read them.
+    public static List<Path> filesBeside(Path zooCfg) {
+        return Stream.of("zookeeper-env.sh", "java.env")
+                .map(zooCfg::resolveSibling)
+                .filter(Files::isReadable)
+                .toList();
+    }
+
     static JvmFlags beside(Path zooCfg) throws IOException {
-        List<Path> sources = new ArrayList<>();
+        List<Path> sources = filesBeside(zooCfg);
         StringBuilder text = new StringBuilder();
-        for (String name : List.of("zookeeper-env.sh", "java.env")) {
-            Path file = zooCfg.resolveSibling(name);
-            if (Files.isReadable(file)) {
-                sources.add(file);
-                text.append(Files.readString(file, StandardCharsets.ISO_8859_1)).append("\n\n");
-            }
+        for (Path file : sources) {
+            text.append(Files.readString(file, StandardCharsets.ISO_8859_1)).append("\n\n");
         }
         List<String> words = new ArrayList<>();
         // Join continued lines.

@@ -3,6 +3,7 @@ package io.quorate.recover;
 import static io.quorate.command.ShellWord.quoted;
 
 import io.quorate.command.Sentences;
+import io.quorate.installation.JvmFlags;
 import io.quorate.model.ServerId;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.ReadableHistory;
@@ -75,7 +76,7 @@ record RecoveryText(ServerConfig config, Survivor survivor, Consumer<String> say
                 .filter(voter -> !voter.equals(membership.self()))
                 .toList();
         say.accept("Recovered at epoch " + change.epoch() + ". Start this server as usual, such as with:");
-        say.accept("  zkServer.sh start " + quoted(file.toAbsolutePath()));
+        say.accept("  " + startCommand(file.toAbsolutePath()));
         if (formerVoters.isEmpty()) {
             return;
         }
@@ -96,5 +97,13 @@ record RecoveryText(ServerConfig config, Survivor survivor, Consumer<String> say
             say.accept("  2. Put back this server's configuration, and restart it:");
             say.accept("       cp " + quoted(change.copy()) + " " + quoted(Path.of(String.valueOf(change.file()))));
         }
+    }
+
+    /// Without `--config`, the script takes the heap and the JVM flags from its own `conf` directory.
+    private static String startCommand(Path file) {
+        Path directory = file.getParent();
+        String option =
+                directory == null || JvmFlags.filesBeside(file).isEmpty() ? "" : "--config " + quoted(directory) + " ";
+        return "zkServer.sh " + option + "start " + quoted(file);
     }
 }

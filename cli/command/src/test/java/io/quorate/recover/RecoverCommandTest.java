@@ -99,6 +99,7 @@ final class RecoverCommandTest {
         servers = new ThreeServers(directory, "group.1=1:2:3\n").start();
         Path config = servers.config(SURVIVOR);
         Files.setPosixFilePermissions(config, PosixFilePermissions.fromString("rw-------"));
+        Files.writeString(config.resolveSibling("java.env"), "ZK_SERVER_HEAP=1200");
         VanishingFiles.during(
                 List.of(Files.createFile(servers.log(SURVIVOR).resolve("version-2/unfinished-test"))),
                 directory.resolve("aside"),
@@ -110,7 +111,8 @@ final class RecoverCommandTest {
         servers.stop(2);
 
         assertThat(recover().succeeded())
-                .contains("Server 1 cannot be reached", "Recovered at epoch 100300", "cp " + config);
+                .contains("Server 1 cannot be reached", "Recovered at epoch 100300", "cp " + config)
+                .contains("zkServer.sh --config " + config.getParent() + " start " + config);
         assertThat(recover().refused()).contains("No recovery is needed");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(config)))
                 .isEqualTo("rw-------");

@@ -33,7 +33,7 @@ public final class Command {
     }
 
     /// A copy that is started by another program, which gets this command as its last arguments.
-    Command through(List<String> launcher) {
+    public Command through(List<String> launcher) {
         var all = new ArrayList<>(launcher);
         all.addAll(arguments);
         var copy = new Command(List.copyOf(all));

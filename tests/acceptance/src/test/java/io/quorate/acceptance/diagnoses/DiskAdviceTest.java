@@ -22,6 +22,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32;
 import org.apache.zookeeper.CreateMode;
@@ -96,10 +97,11 @@ final class DiskAdviceTest extends OnTestbed {
                 .member(1);
         server.setDirectories(server.dataDirectory(), server.directory().resolve("log"));
         // With its capabilities, root ignores permissions.
-        String prefix =
-                System.getProperty("user.name").equals("root") ? "setpriv --inh-caps=-all --bounding-set=-all" : "";
+        List<String> launcher = System.getProperty("user.name").equals("root")
+                ? List.of("setpriv", "--inh-caps=-all", "--bounding-set=-all")
+                : List.of();
         var _ = testbed.start(
-                testbed.script("quorate", "server", server.config()).withLimits("set -- " + prefix + " \"$@\""));
+                testbed.script("quorate", "server", server.config()).through(launcher));
         StockClient client = testbed.connect(server);
         Eventually.holds("there are old snapshots", () -> {
             client.create("/item-", CreateMode.PERSISTENT_SEQUENTIAL);

@@ -99,7 +99,7 @@ record Instructions(Path root, Settings settings, Instant now) {
         List<String> lines = new ArrayList<>();
         if (runsInPlace(hosts.getFirst())) {
             lines.add("Start each server in a terminal of its own:");
-            hosts.forEach(host -> lines.add(command("server " + quoted(settings.configDirectory(host) + "/zoo.cfg"))));
+            hosts.forEach(host -> lines.add(startCommand(settings.configDirectory(host))));
         } else {
             String host = hosts.size() == 1 ? hosts.getFirst().name() : "HOST";
             lines.add("Copy " + HOSTS + "/" + host + " to " + (hosts.size() == 1 ? "that" : "each")
@@ -125,6 +125,12 @@ record Instructions(Path root, Settings settings, Instant now) {
     private String validity(int days) {
         return "The certificates expire on " + LocalDate.ofInstant(now.plus(Duration.ofDays(days)), ZoneOffset.UTC)
                 + ". Run quorate init --renew before then.";
+    }
+
+    /// The script reads `zookeeper-env.sh` from `ZOOCFGDIR`, not from the directory of its argument.
+    private static String startCommand(String directory) {
+        return "  ZOOCFGDIR=" + quoted(directory) + " "
+                + command("server " + quoted(directory + "/zoo.cfg")).strip();
     }
 
     /// With the path of the script, which need not be on the PATH.

@@ -97,8 +97,11 @@ public final class StatusCommand extends Subcommand {
         return DedicatedLeader.identify(RunningServer.askBriefly(addresses, probe), probe);
     }
 
-    /// What the servers without a leader wait for.
+    /// Why no leader is shown, and what the servers without one wait for.
     private void printAdvice(List<RunningServer> replies, Probe probe) {
+        if (replies.stream().anyMatch(server -> server.is("follower") || server.is("observer"))) {
+            warn("The leader is not among the servers that replied. Check that --server names all servers.");
+        }
         ConditionQuery conditions = new ConditionQuery();
         replies.stream()
                 .flatMap(server -> ConditionQuery.of(conditions.ask(server, probe)).stream())

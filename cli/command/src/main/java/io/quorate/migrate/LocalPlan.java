@@ -108,7 +108,7 @@ final class LocalPlan {
             return quoted(script) + " --config " + quoted(directory) + " start " + quoted(file);
         }
         String command = System.getProperty("quorate.command", "quorate");
-        return "nohup " + quoted(Path.of(command)) + " server " + quoted(file) + " >> "
-                + quoted(directory.resolve("quorate.out")) + " 2>&1 < /dev/null &";
+        return "ZOOCFGDIR=" + quoted(directory) + " nohup " + quoted(Path.of(command)) + " server " + quoted(file)
+                + " >> " + quoted(directory.resolve("quorate.out")) + " 2>&1 < /dev/null &";
     }
 }

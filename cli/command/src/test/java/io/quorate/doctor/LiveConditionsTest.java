@@ -64,6 +64,9 @@ final class LiveConditionsTest {
             assertThat(CommandRun.of(new StatusCommand(), all, "--can-stop", follower)
                             .succeeded())
                     .startsWith("Yes");
+            CommandRun ofFollower = CommandRun.of(new StatusCommand(), "--server", servers.address(follower));
+            assertThat(ofFollower.exitCode()).isEqualTo(1);
+            assertThat(ofFollower.err()).contains("The leader is not among the servers that replied.");
 
             servers.stop(other);
             assertThat(CommandRun.of(new StatusCommand(), all, "--can-stop", follower)

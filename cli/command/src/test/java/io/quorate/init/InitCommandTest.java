@@ -61,6 +61,15 @@ final class InitCommandTest {
     }
 
     @Test
+    void theCommandThatStartsAServerInPlaceReadsItsHeap() throws Exception {
+        String printed = init("127.0.0.1 127.0.0.2 127.0.0.3").succeeded();
+
+        Path file = zooCfg("127.0.0.2");
+        assertThat(file.resolveSibling("zookeeper-env.sh")).content().contains("ZK_SERVER_HEAP=");
+        assertThat(printed).contains("ZOOCFGDIR='" + file.getParent() + "' quorate server '" + file + "'");
+    }
+
+    @Test
     void onlyTheOperatorHasTheSuperUsersPassword() throws Exception {
         String printed = init("127.0.0.1 127.0.0.2 127.0.0.3").succeeded();
         String credentials =

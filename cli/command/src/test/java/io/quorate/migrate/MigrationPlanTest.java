@@ -7,6 +7,7 @@ import io.quorate.client.ServerAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,16 @@ final class MigrationPlanTest {
                 .isEqualTo("ssh zk2 stop 2 2182 " + temporary.resolve("zk2.cfg"));
         assertThat(plan.without("quorate.start")).containsExactly(1L, 2L);
         assertThat(plan.without("apache.stop")).isEmpty();
+    }
+
+    @Test
+    void aServerThatACheckoutStartsReadsTheJavaEnvBesideItsConfiguration() throws Exception {
+        Path file = Files.writeString(temporary.resolve("zoo.cfg"), "clientPort=2181\ndataDir=" + temporary);
+
+        MigrationPlan plan = LocalPlan.of(List.of(file), null, false);
+
+        assertThat(plan.command(plan.servers().getFirst(), "quorate.start"))
+                .startsWith("ZOOCFGDIR=" + temporary + " nohup quorate server " + file);
     }
 
     @Test

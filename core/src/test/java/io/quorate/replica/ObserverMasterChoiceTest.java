@@ -35,6 +35,19 @@ class ObserverMasterChoiceTest {
     }
 
     @Test
+    void lostMasterIsTriedAfterTheOtherFollowersAndBeforeTheLeader() {
+        EnsembleConfig config = TestConfigs.participants(3);
+        var masters = new ObserverMasterChoice(new SplittableRandom(1));
+        var leader = new ServerId(3);
+        for (int round = 0; round < 10; round++) {
+            masters.onSynchronized(config, new ServerId(1));
+            assertThat(masters.next(config, leader)).isEqualTo(new ServerId(2));
+            assertThat(masters.next(config, leader)).isEqualTo(new ServerId(1));
+            assertThat(masters.next(config, leader)).isEqualTo(leader);
+        }
+    }
+
+    @Test
     void leaderIsChosenIfThereAreNoFollowers() {
         assertThat(attempts(1, 3)).containsOnly(new ServerId(1));
     }

@@ -71,6 +71,21 @@ class ObserverMastersTest {
     }
 
     @Test
+    void observersStayWithFollowersThatRestartInTurn() {
+        for (int seed = 0; seed < 5; seed++) {
+            begin(THREE_VOTERS, seed);
+            for (int restart = 0; restart < 4; restart++) {
+                long master = masterOf(4);
+                ensemble.crash(master);
+                ensemble.await(() -> ensemble.serves(4) && masterOf(4) != master, 30);
+                assertThat(masterOf(4)).isNotEqualTo(ensemble.leaderId());
+                ensemble.start(master);
+                ensemble.await(ensemble::allServe, 60);
+            }
+        }
+    }
+
+    @Test
     void observersConnectToTheLeaderIfItIsTheOnlyVoter() {
         begin(with(participants(1), 4, Role.OBSERVER), 1);
         assertThat(masterOf(4)).isEqualTo(1);

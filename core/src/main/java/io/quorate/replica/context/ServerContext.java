@@ -252,6 +252,10 @@ public final class ServerContext {
         return usesMasters ? masters.next(membership.config(), leader) : leader;
     }
 
+    public void onSynchronizedWith(ServerId master) {
+        masters.onSynchronized(membership.config(), master);
+    }
+
     public LinkId nextOutgoingLink() {
         return new LinkId(--lastOutgoingLink);
     }

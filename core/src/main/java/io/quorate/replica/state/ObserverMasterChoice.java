@@ -5,12 +5,16 @@ import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 
 /// Chooses an observer master. The followers are tried in random order, so that observers spread evenly over them.
 public final class ObserverMasterChoice {
     private final SplittableRandom random;
     private final List<ServerId> untried = new ArrayList<>();
     private boolean leaderIsNext;
+
+    /// The master with which this server last synchronized. It has probably just failed, so it is tried last.
+    private @Nullable ServerId previous;
 
     public ObserverMasterChoice(SplittableRandom random) {
         this.random = random;
@@ -30,7 +34,21 @@ public final class ObserverMasterChoice {
             untried.remove(leader);
             leaderIsNext = true;
         }
-        return untried.isEmpty() ? leader : untried.remove(random.nextInt(untried.size()));
+        if (untried.isEmpty()) {
+            return leader;
+        }
+        boolean skipsLast = untried.size() > 1 && untried.getLast().equals(previous);
+        return untried.remove(random.nextInt(untried.size() - (skipsLast ? 1 : 0)));
+    }
+
+    /// Starts a new round. Otherwise followers that restart in turn would move all observers to the leader.
+    public void onSynchronized(EnsembleConfig config, ServerId master) {
+        untried.clear();
+        untried.addAll(config.voterIds());
+        untried.remove(master);
+        untried.add(master);
+        previous = master;
+        leaderIsNext = true;
     }
 
     /// Whether all followers have been tried.

@@ -26,6 +26,7 @@ public final class Replicating extends LoggingPhase {
     FollowerPhase enter(boolean stillNeedsSnapshot) {
         long epoch = leaderInfo.newEpoch();
         link.onUpToDate();
+        context.onSynchronizedWith(role.master());
         context.membership().writeConfigNode();
         context.election().adoptEpoch(epoch);
         context.standing().adoptLeadersId();

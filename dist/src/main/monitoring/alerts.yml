@@ -95,7 +95,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "A server of {{ or $labels.ensemble $labels.job }} does not keep up with the leader"
+          summary: "A server of {{ or $labels.ensemble $labels.job }} does not keep up with the writes"
           description: >-
             Its clients read old data. Find it with quorate top, and check its disk, network and JVM pauses.
           runbook: docs/monitoring.md#conditions

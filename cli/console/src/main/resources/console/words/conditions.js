@@ -108,8 +108,8 @@ export const CONDITIONS = {
   'Servers %s are down or unreachable.': '服务器 %s 已宕机或不可达。',
   'Start what is down, or check the network. Replace a server that is lost for good.':
     '启动宕机的服务器，或检查网络。无法恢复的服务器请替换。',
-  'Server %s does not keep up with the leader.': '服务器 %s 跟不上 leader。',
-  'Servers %s do not keep up with the leader.': '服务器 %s 跟不上 leader。',
+  'Server %s does not keep up with the writes.': '服务器 %s 跟不上写入。',
+  'Servers %s do not keep up with the writes.': '服务器 %s 跟不上写入。',
   'Check the disk, the network and the pauses of the JVM there.': '检查其磁盘、网络和 JVM 停顿。',
 
   'Flushes of the txn log are slow: %s ms on average in the last minute, and %s of %s above fsync.warningthresholdms.':

@@ -156,8 +156,8 @@ public record EnsembleCheck(
     private static Condition lagging(List<ServerId> servers) {
         return ConditionKind.SERVER_LAGGING.with(
                 servers.size() == 1
-                        ? Sentence.of("Server %s does not keep up with the leader.", servers.getFirst())
-                        : Sentence.of("Servers %s do not keep up with the leader.", Amounts.list(servers)),
+                        ? Sentence.of("Server %s does not keep up with the writes.", servers.getFirst())
+                        : Sentence.of("Servers %s do not keep up with the writes.", Amounts.list(servers)),
                 Sentence.of("Check the disk, the network and the pauses of the JVM there."));
     }
 }

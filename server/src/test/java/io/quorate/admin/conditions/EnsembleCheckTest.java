@@ -82,7 +82,7 @@ final class EnsembleCheckTest {
                         "no_spare_voter: The ensemble has no spare voter: only 2 of 3 voters are in sync.",
                         "voter_missing: Server 3 is down or unreachable.");
         assertThat(found(5, ServerState.LEADING, ids(1, 2, 3, 5), ids(2, 3, 4, 5)))
-                .containsExactly("server_lagging: Server 4 does not keep up with the leader.");
+                .containsExactly("server_lagging: Server 4 does not keep up with the writes.");
     }
 
     @Test

@@ -107,8 +107,10 @@ final class SupervisorChecker {
                 checkRemoval(server);
             }
         }
+        // A server that has stopped and is back may have acknowledged the change before it serves.
+        List<ServerId> back = running(process -> spared.contains(process.id()));
         if (config.isQuorum(available())
-                && !next.isQuorum(available())
+                && !next.isQuorum(servers(server -> hasJustWorked(server) || back.contains(server)))
                 && next.isQuorum(servers(server -> hasJustWorked(server) || spared.contains(server)))) {
             throw Guarantee.I_STOP_QUORUM.violation(
                     "the voters become %s, but %s have stopped", next.voterIds(), spared);
@@ -131,7 +133,9 @@ final class SupervisorChecker {
     void onMayStop(SupervisedProcess process) {
         observe();
         ServerId self = process.id();
-        boolean hadQuorum = config.isQuorum(running(other -> hasJustWorked(other.id())));
+        // A killed process stays in `processes` until the supervisor's next step, but its peers know at once.
+        boolean hadQuorum =
+                config.isQuorum(running(other -> world.machine(other.id()).isUp() && hasJustWorked(other.id())));
         boolean allStop = running(other -> !other.isAskedToStop() && settled.contains(other)).stream()
                 .noneMatch(other -> config.isVoter(other) && hasJustWorked(other));
         boolean hadLeader = hasJustWorked(self);

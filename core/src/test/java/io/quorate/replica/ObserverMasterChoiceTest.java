@@ -48,6 +48,15 @@ class ObserverMasterChoiceTest {
     }
 
     @Test
+    void lostLeaderIsNotTriedInTheFirstRound() {
+        EnsembleConfig config = TestConfigs.participants(3);
+        var masters = new ObserverMasterChoice(new SplittableRandom(1));
+        masters.onSynchronized(config, masters.next(config, new ServerId(3)));
+        assertThat(masters.next(config, new ServerId(2))).isEqualTo(new ServerId(1));
+        assertThat(masters.allTried()).isTrue();
+    }
+
+    @Test
     void leaderIsChosenIfThereAreNoFollowers() {
         assertThat(attempts(1, 3)).containsOnly(new ServerId(1));
     }

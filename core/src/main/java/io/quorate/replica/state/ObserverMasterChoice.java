@@ -16,6 +16,8 @@ public final class ObserverMasterChoice {
     /// The master with which this server last synchronized. It has probably just failed, so it is tried last.
     private @Nullable ServerId previous;
 
+    private @Nullable ServerId lastLeader;
+
     public ObserverMasterChoice(SplittableRandom random) {
         this.random = random;
     }
@@ -24,6 +26,7 @@ public final class ObserverMasterChoice {
     /// until the leader has a quorum, and the quorum may need this server if a missed reconfiguration made it a
     /// voter.
     public ServerId next(EnsembleConfig config, ServerId leader) {
+        lastLeader = leader;
         untried.removeIf(server -> !config.isVoter(server) || server.equals(leader));
         if (untried.isEmpty() && leaderIsNext) {
             leaderIsNext = false;
@@ -47,6 +50,8 @@ public final class ObserverMasterChoice {
         untried.addAll(config.voterIds());
         untried.remove(master);
         untried.add(master);
+        // If the leader fails, attempts to reach it would use up the time for which clients are held.
+        untried.remove(lastLeader);
         previous = master;
         leaderIsNext = true;
     }

@@ -73,7 +73,8 @@ final class SupervisorChecker {
         asked.add(server);
     }
 
-    private void observe() {
+    /// Also call before a fault: the server may have begun to work since the last check.
+    void observe() {
         for (ServerId server : SupervisorRun.SERVERS) {
             SupervisedProcess process = processes.get(server);
             if (process == null || !process.isWorking()) {

@@ -177,6 +177,7 @@ public final class SupervisorRun implements Run {
         if (process == null) {
             return;
         }
+        checker.observe();
         int number = (int) server.value();
         long millis = random.nextLong(random.nextBoolean() ? 3_000 : 15_000);
         calmAtMillis = Math.max(calmAtMillis, nowMillis() + millis);

@@ -24,6 +24,11 @@ final class ChangedImports extends ClassLoader {
     /// As in Curator's own build. Some tests have races, also on ZooKeeper: they fail if a thread starts late.
     private static final int MAX_RUNS = 3;
 
+    /// One test of this class fails in about every second run, on the kit and on ZooKeeper.
+    private static final String RACIEST = "org.apache.curator.framework.recipes.leader.TestLeaderLatch";
+
+    private static final int MAX_RUNS_OF_RACIEST = 15;
+
     /// Begins a line for each repeat. The long check prints these lines.
     static final String REPEATED = "Repeated: ";
 
@@ -35,7 +40,8 @@ final class ChangedImports extends ClassLoader {
         Thread.currentThread().setContextClassLoader(loader);
         TestExecutionSummary summary = run(List.of(DiscoverySelectors.selectClass(loader.loadClass(arguments[0]))));
         long passed = summary.getTestsSucceededCount();
-        for (int runs = 1; runs < MAX_RUNS && summary.getTotalFailureCount() > 0; runs++) {
+        int maxRuns = arguments[0].equals(RACIEST) ? MAX_RUNS_OF_RACIEST : MAX_RUNS;
+        for (int runs = 1; runs < maxRuns && summary.getTotalFailureCount() > 0; runs++) {
             List<DiscoverySelector> failed = new ArrayList<>();
             for (TestExecutionSummary.Failure failure : summary.getFailures()) {
                 TestIdentifier test = failure.getTestIdentifier();

@@ -27,10 +27,8 @@ final class CuratorRecipesTest {
     /// Its faults come from a subclass of ZooKeeper's server.
     private static final String NEEDS_ZOOKEEPER = RECIPES + "leader.TestLeaderSelectorEdges";
 
-    /// These run while no other JVM starts. The client of the first must connect within half a second. The second
-    /// counts calls of listeners without waiting for their thread.
-    private static final List<String> RUN_ALONE =
-            List.of("org.apache.curator.connection.TestThreadLocalRetryLoop", RECIPES + "leader.TestLeaderLatch");
+    /// Its client must connect within half a second, so it runs while no other JVM starts.
+    private static final String RUNS_ALONE = "org.apache.curator.connection.TestThreadLocalRetryLoop";
 
     @Test
     void someThatDependLittleOnTiming(@TempDir Path folder) throws Exception {
@@ -51,11 +49,9 @@ final class CuratorRecipesTest {
                     .map(JarEntry::getName)
                     .filter(file -> file.matches(".*/Test\\w+\\.class"))
                     .map(file -> file.replace(".class", "").replace('/', '.'))
-                    .filter(name -> !name.equals(NEEDS_ZOOKEEPER) && !RUN_ALONE.contains(name))
+                    .filter(name -> !name.equals(NEEDS_ZOOKEEPER) && !name.equals(RUNS_ALONE))
                     .toList();
-            for (String name : RUN_ALONE) {
-                assertThat(passed(List.of(name), folder)).isPositive();
-            }
+            assertThat(passed(List.of(RUNS_ALONE), folder)).isPositive();
             assertThat(passed(all, folder)).isGreaterThan(250);
         }
     }

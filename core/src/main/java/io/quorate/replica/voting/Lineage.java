@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Which history this server has, and which the other members have reported.
@@ -67,14 +68,19 @@ public final class Lineage {
 
     // ---- this server's history
 
+    /// A later leader with a slow clock creates znodes that seem older than their history. Without an id such a znode
+    /// would make the history look foreign, so the zxids decide which znode is the oldest.
     public static Origin originOf(long id, Tree tree) {
-        long oldest = Long.MAX_VALUE;
+        ToLongFunction<Stat> order = id == 0 ? Stat::czxid : Stat::ctime;
+        Stat oldest = null;
         Iterator<Znode> znodes = rootOf(tree).childZnodes().iterator();
         for (int i = 0; i < SAMPLED_ZNODES && znodes.hasNext(); i++) {
-            long created = znodes.next().stat().ctime();
-            oldest = created > 0 ? Math.min(oldest, created) : oldest;
+            Stat stat = znodes.next().stat();
+            if (stat.ctime() > 0 && (oldest == null || order.applyAsLong(stat) < order.applyAsLong(oldest))) {
+                oldest = stat;
+            }
         }
-        return new Origin(id, oldest);
+        return new Origin(id, oldest == null ? Long.MAX_VALUE : oldest.ctime());
     }
 
     private static Znode rootOf(Tree tree) {

@@ -40,7 +40,7 @@ class ObserverMasterChoiceTest {
         var masters = new ObserverMasterChoice(new SplittableRandom(1));
         var leader = new ServerId(3);
         for (int round = 0; round < 10; round++) {
-            masters.onSynchronized(config, new ServerId(1));
+            masters.onSynchronized(config, new ServerId(1), leader);
             assertThat(masters.next(config, leader)).isEqualTo(new ServerId(2));
             assertThat(masters.next(config, leader)).isEqualTo(new ServerId(1));
             assertThat(masters.next(config, leader)).isEqualTo(leader);
@@ -51,7 +51,7 @@ class ObserverMasterChoiceTest {
     void lostLeaderIsNotTriedInTheFirstRound() {
         EnsembleConfig config = TestConfigs.participants(3);
         var masters = new ObserverMasterChoice(new SplittableRandom(1));
-        masters.onSynchronized(config, masters.next(config, new ServerId(3)));
+        masters.onSynchronized(config, new ServerId(1), new ServerId(3));
         assertThat(masters.next(config, new ServerId(2))).isEqualTo(new ServerId(1));
         assertThat(masters.allTried()).isTrue();
     }

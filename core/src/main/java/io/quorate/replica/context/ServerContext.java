@@ -253,7 +253,7 @@ public final class ServerContext {
     }
 
     public void onSynchronizedWith(ServerId master) {
-        masters.onSynchronized(membership.config(), master);
+        masters.onSynchronized(membership.config(), master, election().leader());
     }
 
     public LinkId nextOutgoingLink() {

@@ -16,8 +16,6 @@ public final class ObserverMasterChoice {
     /// The master with which this server last synchronized. It has probably just failed, so it is tried last.
     private @Nullable ServerId previous;
 
-    private @Nullable ServerId lastLeader;
-
     public ObserverMasterChoice(SplittableRandom random) {
         this.random = random;
     }
@@ -26,7 +24,6 @@ public final class ObserverMasterChoice {
     /// until the leader has a quorum, and the quorum may need this server if a missed reconfiguration made it a
     /// voter.
     public ServerId next(EnsembleConfig config, ServerId leader) {
-        lastLeader = leader;
         untried.removeIf(server -> !config.isVoter(server) || server.equals(leader));
         if (untried.isEmpty() && leaderIsNext) {
             leaderIsNext = false;
@@ -45,13 +42,13 @@ public final class ObserverMasterChoice {
     }
 
     /// Starts a new round. Otherwise followers that restart in turn would move all observers to the leader.
-    public void onSynchronized(EnsembleConfig config, ServerId master) {
+    public void onSynchronized(EnsembleConfig config, ServerId master, @Nullable ServerId leader) {
         untried.clear();
         untried.addAll(config.voterIds());
         untried.remove(master);
         untried.add(master);
         // If the leader fails, attempts to reach it would use up the time for which clients are held.
-        untried.remove(lastLeader);
+        untried.remove(leader);
         previous = master;
         leaderIsNext = true;
     }

@@ -123,6 +123,9 @@ public final class AnswerChecker implements SimulationListener {
             forgetConnectionsOf(handshake.request().session());
         } else if (event instanceof Event.ClientDisconnected(ConnectionId connection)) {
             server.connections.remove(connection);
+        } else if (event instanceof Event.TransferProgress && !server.leads) {
+            // Pings overtake a large request that is still on its way to the leader.
+            server.connections.values().forEach(connection -> connection.rounds = 0);
         } else if (event instanceof Event.LinkLost(LinkId link)) {
             server.rounds.onClosed(link);
         }

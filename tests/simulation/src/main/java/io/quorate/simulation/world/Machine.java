@@ -83,6 +83,10 @@ public final class Machine implements ServerView {
         return process != null;
     }
 
+    public boolean isFrozen() {
+        return process != null && process.isFrozen();
+    }
+
     @Override
     public Status status() {
         return running().logic().status();

@@ -92,9 +92,9 @@ final class InboxInterleavingsTest {
     void aWakeUpThatIsDecidedWithoutTheLockIsFound(@TempDir Path scratch) throws Exception {
         new Fault(
                         EventInbox.class,
-                        "wakeUpPending = !serverEvents.isEmpty() || (ofClients && clientEvents.size() > 0);",
-                        "boolean more = !serverEvents.isEmpty() || (ofClients && clientEvents.size() > 0);"
-                                + " lock.unlock(); lock.lock(); wakeUpPending = more;")
+                        "return wakeUpPending;",
+                        "boolean more = wakeUpPending; wakeUpPending = true;"
+                                + " lock.unlock(); lock.lock(); wakeUpPending = more; return more;")
                 .assertFoundBy(getClass(), "requestsThatWaitForTheDiskAreTakenAfterItsNextFlush", scratch);
     }
 

@@ -24,8 +24,9 @@ final class ChangedImports extends ClassLoader {
     /// As in Curator's own build. Some tests have races, also on ZooKeeper: they fail if a thread starts late.
     private static final int MAX_RUNS = 3;
 
-    /// One test of this class fails in about every second run, on the kit and on ZooKeeper.
-    private static final String RACIEST = "org.apache.curator.framework.recipes.leader.TestLeaderLatch";
+    /// These fail in up to every second run, on the kit and on ZooKeeper.
+    private static final Pattern RACIEST =
+            Pattern.compile(".*TestLeaderLatch].*(testCallbackNotifyLeader|testNoServerAtStart).*");
 
     private static final int MAX_RUNS_OF_RACIEST = 15;
 
@@ -40,8 +41,7 @@ final class ChangedImports extends ClassLoader {
         Thread.currentThread().setContextClassLoader(loader);
         TestExecutionSummary summary = run(List.of(DiscoverySelectors.selectClass(loader.loadClass(arguments[0]))));
         long passed = summary.getTestsSucceededCount();
-        int maxRuns = arguments[0].equals(RACIEST) ? MAX_RUNS_OF_RACIEST : MAX_RUNS;
-        for (int runs = 1; runs < maxRuns && summary.getTotalFailureCount() > 0; runs++) {
+        for (int runs = 1; runs < maxRuns(summary) && summary.getTotalFailureCount() > 0; runs++) {
             List<DiscoverySelector> failed = new ArrayList<>();
             for (TestExecutionSummary.Failure failure : summary.getFailures()) {
                 TestIdentifier test = failure.getTestIdentifier();
@@ -54,6 +54,13 @@ final class ChangedImports extends ClassLoader {
         summary.printFailuresTo(new PrintWriter(System.out, true, StandardCharsets.UTF_8), 12);
         System.out.println(passed + " passed in " + arguments[0]);
         System.exit(summary.getTotalFailureCount() == 0 ? 0 : 1);
+    }
+
+    private static int maxRuns(TestExecutionSummary last) {
+        boolean onlyRaciestFailed = last.getFailures().stream()
+                .map(failure -> failure.getTestIdentifier().getUniqueId())
+                .allMatch(RACIEST.asMatchPredicate());
+        return onlyRaciestFailed ? MAX_RUNS_OF_RACIEST : MAX_RUNS;
     }
 
     private static TestExecutionSummary run(List<DiscoverySelector> tests) {

@@ -151,6 +151,8 @@ final class ClientRulesTest extends OnTestbed {
                                 .POST(HttpRequest.BodyPublishers.noBody()))
                         .statusCode())
                 .isEqualTo(200);
+        // The first call loads the JSON parser. On a busy machine, that takes longer than the holder may be silent.
+        Eventually.holds("the limit is in force", () -> counts(server).containsKey("limit"));
         RawSession holder = testbed.closing(new RawSession(server, 3000));
         holder.createEphemeral("/lock");
         RawSession.Body exists = out -> new ExistsRequest("/lock", false).serialize(out, "");

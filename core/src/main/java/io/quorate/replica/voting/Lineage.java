@@ -7,6 +7,7 @@ import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.HistorySummary.Origin;
 import io.quorate.protocol.peer.PeerReport;
+import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 import io.quorate.replica.Recovered;
@@ -35,6 +36,8 @@ public final class Lineage {
 
     /// Bounds the work for each notification. Any znode from before another history's start is proof enough.
     private static final int SAMPLED_ZNODES = 16;
+
+    private static final Origin UNKNOWN_ORIGIN = new Origin(0, Long.MAX_VALUE);
 
     private final ServerId self;
     private final Recovered.ReadablePart readable;
@@ -194,9 +197,33 @@ public final class Lineage {
     @Nullable
     HistorySummary summaryIn(PeerReport report) {
         HistorySummary theirs = report.history();
-        return theirs != null && marks.sharesAnEpochWith(report.progress())
-                ? theirs.withOrigin(originOf(reports.historyId(), history.tree()))
-                : theirs;
+        if (theirs == null) {
+            return null;
+        }
+        if (marks.sharesAnEpochWith(report.progress())) {
+            return theirs.withOrigin(originOf(reports.historyId(), history.tree()));
+        }
+        return hasLostCommonId(theirs, report) ? theirs.withOrigin(UNKNOWN_ORIGIN) : theirs;
+    }
+
+    /// A first leader may fail before it has announced its id and its epoch. It has no txns, and the others begin a
+    /// later epoch without txns and without an id. This server may be on either side.
+    private boolean hasLostCommonId(HistorySummary theirs, PeerReport report) {
+        if (theirs.origin().id() == 0) {
+            boolean isEmpty = !hasTxns() && readable.last().equals(Zxid.ZERO);
+            return reports.historyId() != 0 && isEmpty && wasEmptyAfter(history.currentEpoch(), report.progress());
+        }
+        return reports.historyId() == 0
+                && !theirs.written()
+                && theirs.last().equals(Zxid.ZERO)
+                && wasEmptyAfter(theirs.epoch(), marks.toSave());
+    }
+
+    private static boolean wasEmptyAfter(long epoch, @Nullable Progress progress) {
+        return progress != null
+                && progress.epochs().stream()
+                        .anyMatch(
+                                start -> start.epoch() > epoch && start.after().equals(Zxid.ZERO));
     }
 
     /// A recovery also decides between two histories. But if a server with this id has taken part in a foreign one,

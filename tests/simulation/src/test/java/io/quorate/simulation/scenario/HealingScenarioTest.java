@@ -15,6 +15,7 @@ import io.quorate.simulation.world.Membership;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -64,6 +65,47 @@ final class HealingScenarioTest {
         scenario.start(2, 3);
 
         scenario.assertConvergesWith("/kept");
+    }
+
+    /// I-REJOIN: the others go on without a history id, and their first znode is older than the id of server 3.
+    @Test
+    void aFirstLeaderThatFailedBeforeItAnnouncedTheHistoryIdKeepsItsVote() {
+        Scenario scenario = three(_ -> {});
+        loseHistoryId(scenario);
+        scenario.crash(1, 2);
+
+        scenario.start(2, 3);
+
+        scenario.assertConvergesWith("/kept");
+    }
+
+    /// The new history looks like that of a first leader that has failed.
+    @Test
+    void aHistoryThatLostItsIdOutlastsAnEmptyMajority() {
+        Scenario scenario = Scenario.unchecked(3, 1, settings -> settings.guards = new GuardSettings(true, 0));
+        loseHistoryId(scenario);
+        scenario.crash(1, 2);
+        scenario.faults().data().replaceFiles(2, Map.of());
+        scenario.faults().data().replaceFiles(3, Map.of());
+        scenario.start(2, 3).pass(5);
+        assertThat(scenario.diskHas(2, "/kept")).isFalse();
+
+        scenario.start(1).pass(30);
+
+        scenario.assertAllHave("/kept");
+    }
+
+    /// Server 3 has a fast clock, and fails as the first leader. The others then create `/kept`.
+    private static void loseHistoryId(Scenario scenario) {
+        scenario.faults().jumpClock(3, 60_000);
+        Match.Latch leads = scenario.watch(3, Match.sends(PeerMessage.NewLeader.class));
+        scenario.drop(3, Match.emits(Effect.SendNotification.class).and(_ -> leads.hasMatched()));
+        scenario.start(2, 3).pass(1);
+        scenario.faults().kill(3);
+        scenario.clearRules();
+        scenario.start(1).client(2).create("/kept");
+        scenario.pass(5);
+        assertThat(scenario.disk(2).roster().birthMillis()).isZero();
     }
 
     /// It has got neither a snapshot nor a txn.

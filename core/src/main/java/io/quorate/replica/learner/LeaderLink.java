@@ -154,8 +154,8 @@ public final class LeaderLink {
         if (upToDate || !from.equals(leader) || !role.knowsLeader()) {
             return;
         }
-        // A server that waits for its admission would otherwise wait for `initLimit`.
-        if (isRejoining
+        // The new round may need this server's vote. A rejoining server would otherwise wait for `initLimit`.
+        if ((isRejoining || !contact.isStopped())
                 && notification.state() == ServerState.LOOKING
                 && notification.vote().round() > election.vote().round()) {
             fail(Sentence.of("server %s looks for a leader again", from));

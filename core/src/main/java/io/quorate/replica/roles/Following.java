@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// | --- | --- |
 /// | the link closes or cannot be opened; before LEADERINFO, after some redials | {@link FollowerPhase#onLinkLost} |
 /// | the link is idle for `initLimit`, or for `syncLimit` after UPTODATE | {@link LeaderLink#onTick} |
-/// | the elected server does not answer in time, has ended, or has a leader itself | {@link LeaderLink} |
+/// | the elected server does not answer in time, has ended, looks again, or has a leader itself | {@link LeaderLink} |
 /// | the leader is silent for `leaderTimeoutMillis` or more, and for a voter, a quorum agrees | `LeaderSuspicion` |
 /// | the leader's epoch is outdated, or its zxids are unreadable | {@link Connecting} |
 /// | the log cannot or must not be truncated, or too many txns arrive meanwhile | `Truncating` |

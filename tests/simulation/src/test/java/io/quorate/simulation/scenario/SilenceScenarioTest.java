@@ -3,6 +3,7 @@ package io.quorate.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.client.Request;
+import io.quorate.replica.Effect;
 import io.quorate.replica.FailoverSettings;
 import java.util.Arrays;
 import java.util.Objects;
@@ -74,6 +75,23 @@ final class SilenceScenarioTest {
         scenario.client(followers[1]).create("/still");
         assertThat(scenario.status(leader).epoch()).isEqualTo(1);
         scenario.assertConvergesWith("/still");
+    }
+
+    /// After a pause, a leader may answer its former followers just before it notices that it has lost its quorum.
+    @Test
+    void aServerStopsDialingALeaderThatHasSteppedDown() {
+        Scenario scenario = ensemble(3, 5);
+        int[] followers = scenario.followers();
+        scenario.faults().kill(followers[0]);
+        Match.Latch dials = scenario.watch(followers[0], Match.emits(Effect.ConnectToLeader.class));
+        scenario.dropFirst(followers[0], Match.emits(Effect.ConnectToLeader.class));
+        scenario.launch(followers[0]);
+        scenario.until("it has found the leader", dials::hasMatched);
+
+        scenario.faults().kill(followers[1]);
+
+        assertThat(scenario.millisOf(() -> scenario.awaitServing(followers[0]))).isLessThan(TIMEOUT_MILLIS);
+        scenario.assertConverges();
     }
 
     /// As when the host of all three virtual machines is suspended. They do not wake at the same moment.

@@ -120,11 +120,12 @@ final class LeaderPacketCodec {
     private static PeerMessage.FromLeader readLeaderInfo(long newEpoch, JuteReader data) {
         int protocolVersion = data.readInt();
         boolean hasMore = data.remaining() >= Long.BYTES;
-        PeerCapabilities leader =
-                TaggedFields.read(LegacyTrailers.LEADER_INFO, data).capabilities();
+        TaggedFields fields = TaggedFields.read(LegacyTrailers.LEADER_INFO, data);
+        PeerCapabilities leader = fields.capabilities();
         boolean longCounters =
                 hasMore && leader.mayRunZooKeeper() && protocolVersion >= PeerCodec.LONG_COUNTERS_VERSION;
-        return new PeerMessage.LeaderInfo(newEpoch, protocolVersion, longCounters, leader);
+        long historyId = longCounters ? 0 : fields.report().birthMillis();
+        return new PeerMessage.LeaderInfo(newEpoch, protocolVersion, longCounters, leader, historyId);
     }
 
     private static PeerMessage.FromLeader readInSync(Zxid sharedMark, JuteReader data) {
@@ -141,7 +142,8 @@ final class LeaderPacketCodec {
         if (info.longCounters()) {
             out.writeLong(0);
         } else {
-            TaggedFields.of(info.capabilities()).write(LegacyTrailers.LEADER_INFO, out);
+            PeerReport report = new PeerReport(false, 0, info.historyId(), 0, 0, List.of());
+            TaggedFields.of(info.capabilities(), false, report).write(LegacyTrailers.LEADER_INFO, out);
         }
         Packet.endData(begin, List.of(), out);
     }

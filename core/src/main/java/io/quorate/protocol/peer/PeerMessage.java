@@ -49,8 +49,14 @@ public sealed interface PeerMessage {
     ///
     /// @param longCounters whether the ensemble uses zxids with 40-bit counters, as proposed for ZooKeeper
     /// @param capabilities what this learner can rely on in the epoch
-    record LeaderInfo(long newEpoch, int protocolVersion, boolean longCounters, PeerCapabilities capabilities)
+    /// @param historyId the id of the leader's history; 0 if it has none, or runs a release before 0.5.0
+    record LeaderInfo(
+            long newEpoch, int protocolVersion, boolean longCounters, PeerCapabilities capabilities, long historyId)
             implements FromLeader {
+        public LeaderInfo(long newEpoch, int protocolVersion, boolean longCounters, PeerCapabilities capabilities) {
+            this(newEpoch, protocolVersion, longCounters, capabilities, 0);
+        }
+
         /// As ZooKeeper sends it.
         public LeaderInfo(long newEpoch, int protocolVersion) {
             this(newEpoch, protocolVersion, false, PeerCapabilities.NONE);

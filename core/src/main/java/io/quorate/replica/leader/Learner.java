@@ -148,11 +148,15 @@ public final class Learner {
 
     /// The LEADERINFO packet for this learner. A learner that supports 40-bit counters gets no capabilities,
     /// because it would read them as the first epoch with such counters.
-    public PeerMessage.LeaderInfo leaderInfo(long epoch, PeerCapabilities leader) {
+    public PeerMessage.LeaderInfo leaderInfo(long epoch, PeerCapabilities leader, long historyId) {
         boolean extensions = leader.has(Feature.EXTENSIONS) && !supportsLongCounters;
         PeerCapabilities offered = supportsFailover() ? leader : PeerCapabilities.NONE;
         return new PeerMessage.LeaderInfo(
-                epoch, PeerCodec.PROTOCOL_VERSION, false, offered.with(Feature.EXTENSIONS, extensions));
+                epoch,
+                PeerCodec.PROTOCOL_VERSION,
+                false,
+                offered.with(Feature.EXTENSIONS, extensions),
+                supportsFailover() ? historyId : 0);
     }
 
     /// Whether the learner is up to date and reads the packets that ZooKeeper lacks.

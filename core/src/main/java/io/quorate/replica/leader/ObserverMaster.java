@@ -17,6 +17,7 @@ import io.quorate.replica.learner.RequestForwarding;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.PeerReports;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.zab.timer.Timeout;
 import io.quorate.zab.timer.Timer;
@@ -32,6 +33,7 @@ public final class ObserverMaster {
     private final Settings settings;
     private final History history;
     private final Membership membership;
+    private final PeerReports reports;
     private final ReplicaClock clock;
     private final Outbox outbox;
     private final RequestPipeline pipeline;
@@ -49,6 +51,7 @@ public final class ObserverMaster {
         settings = context.settings();
         history = context.history();
         membership = context.membership();
+        reports = context.reports();
         clock = context.clock();
         outbox = context.outbox();
         this.pipeline = pipeline;
@@ -136,7 +139,7 @@ public final class ObserverMaster {
             observers.reject(observer, info.server(), "it is a follower, and an observer master serves only observers");
         } else if (observers.identify(observer, info)) {
             observer.setStage(Learner.Stage.EPOCH_PROPOSED);
-            observer.send(observer.leaderInfo(epoch, leader.capabilities(0)));
+            observer.send(observer.leaderInfo(epoch, leader.capabilities(0), reports.historyId()));
         }
     }
 

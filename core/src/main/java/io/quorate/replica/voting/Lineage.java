@@ -7,7 +7,6 @@ import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.HistorySummary.Origin;
 import io.quorate.protocol.peer.PeerReport;
-import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 import io.quorate.replica.Recovered;
@@ -37,8 +36,6 @@ public final class Lineage {
     /// Bounds the work for each notification. Any znode from before another history's start is proof enough.
     private static final int SAMPLED_ZNODES = 16;
 
-    private static final Origin UNKNOWN_ORIGIN = new Origin(0, Long.MAX_VALUE);
-
     private final ServerId self;
     private final Recovered.ReadablePart readable;
     private final History history;
@@ -51,6 +48,9 @@ public final class Lineage {
     private final Map<ServerId, ElectionNotification> notifications = new TreeMap<>();
 
     private boolean isLeading;
+
+    /// From the last LEADERINFO. If it is 0, only notifications can tell the id, and they may be late or lost.
+    private long leadersId;
 
     Lineage(
             ServerId self,
@@ -95,7 +95,7 @@ public final class Lineage {
         // A first leader may fail before a quorum follows it, and the next one chooses another id.
         boolean isFinal = hasTxns()
                 || marks.wasStandalone()
-                || (reports.isFormer(self) && (history.currentEpoch() > 0 || isDamaged))
+                || (reports.isFormer(self) && (marks.hasOwn() || isDamaged))
                 || (isDamaged && readable.last().isAfter(Zxid.ZERO));
         Origin origin = originOf(isFinal ? reports.historyId() : 0, history.tree());
         if (isDamaged) {
@@ -152,11 +152,16 @@ public final class Lineage {
         }
     }
 
+    void setLeadersId(long id) {
+        leadersId = id;
+    }
+
     /// This server takes the history of `leader`, and has none of its own.
     void beginWithIdOf(@Nullable ServerId leader) {
         ElectionNotification last = leader == null ? null : notifications.get(leader);
         HistorySummary theirs = last == null ? null : last.report().history();
-        reports.setHistoryId(theirs == null ? 0 : theirs.origin().id());
+        reports.setHistoryId(
+                leadersId != 0 || theirs == null ? leadersId : theirs.origin().id());
     }
 
     // ---- the histories of the others
@@ -197,33 +202,9 @@ public final class Lineage {
     @Nullable
     HistorySummary summaryIn(PeerReport report) {
         HistorySummary theirs = report.history();
-        if (theirs == null) {
-            return null;
-        }
-        if (marks.sharesAnEpochWith(report.progress())) {
-            return theirs.withOrigin(originOf(reports.historyId(), history.tree()));
-        }
-        return hasLostCommonId(theirs, report) ? theirs.withOrigin(UNKNOWN_ORIGIN) : theirs;
-    }
-
-    /// A first leader may fail before it has announced its id and its epoch. It has no txns, and the others begin a
-    /// later epoch without txns and without an id. This server may be on either side.
-    private boolean hasLostCommonId(HistorySummary theirs, PeerReport report) {
-        if (theirs.origin().id() == 0) {
-            boolean isEmpty = !hasTxns() && readable.last().equals(Zxid.ZERO);
-            return reports.historyId() != 0 && isEmpty && wasEmptyAfter(history.currentEpoch(), report.progress());
-        }
-        return reports.historyId() == 0
-                && !theirs.written()
-                && theirs.last().equals(Zxid.ZERO)
-                && wasEmptyAfter(theirs.epoch(), marks.toSave());
-    }
-
-    private static boolean wasEmptyAfter(long epoch, @Nullable Progress progress) {
-        return progress != null
-                && progress.epochs().stream()
-                        .anyMatch(
-                                start -> start.epoch() > epoch && start.after().equals(Zxid.ZERO));
+        return theirs != null && marks.sharesAnEpochWith(report.progress())
+                ? theirs.withOrigin(originOf(reports.historyId(), history.tree()))
+                : theirs;
     }
 
     /// A recovery also decides between two histories. But if a server with this id has taken part in a foreign one,

@@ -323,7 +323,10 @@ public final class Standing {
 
     /// A leader has admitted this server, which is about to write to its disk. Without the marker, a part of the
     /// leader's history would look like a whole one after a crash.
-    public void onAdmitted() {
+    ///
+    /// @param historyId from LEADERINFO
+    public void onAdmitted(long historyId) {
+        lineage.setLeadersId(historyId);
         Rejoin reason = state.reason();
         if (reason == Rejoin.DAMAGED) {
             abandonHistory(Zxid.UNKNOWN);
@@ -331,14 +334,20 @@ public final class Standing {
                     ? new Supporting(Rejoin.EMPTY, epoch, zxid, rollCall)
                     : new Abstaining(Rejoin.EMPTY);
         }
-        if (!lineage.hasTxns() && state.reason() != Rejoin.SUPERSEDED) {
-            lineage.beginWithIdOf(election.leader());
-        }
         rollbacks.onJoining();
         if (reason != Rejoin.NONE) {
             outbox.emit(new Effect.SaveRejoin(reason));
         }
         publish();
+    }
+
+    /// The leader begins to send its history. The id is saved before the epoch and the txns, so that each later leader
+    /// has it. LEADERINFO is too early: that leader may yet find that a follower is ahead of it.
+    public void onSynchronizing() {
+        if (!lineage.hasTxns() && state.reason() != Rejoin.SUPERSEDED) {
+            lineage.beginWithIdOf(election.leader());
+            publish();
+        }
     }
 
     /// Whether this server's files are of no use to its leader, whatever their zxids.

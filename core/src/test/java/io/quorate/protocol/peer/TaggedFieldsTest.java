@@ -149,7 +149,7 @@ final class TaggedFieldsTest {
         assertThat(ZooKeeperJute.read(Arrays.copyOf(dataOf(learner), 20), new LearnerInfo()))
                 .isEqualTo(new LearnerInfo(1, 0x10000, 0));
         assertThat(dataOf(learner)).startsWith(hex("0000000000000001 00010000 0000000000000000" + TXN_LIMIT + FLAG));
-        assertThat(dataOf(new PeerMessage.LeaderInfo(1, 0x10000, false, LEADER)))
+        assertThat(dataOf(new PeerMessage.LeaderInfo(1, 0x10000, false, LEADER, 5_000)))
                 .startsWith(hex("00010000 0000000000000000" + FLAG));
         assertThat(dataOf(new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.of(3), PART)))
                 .startsWith(hex("00000003" + FLAG + PART_BYTES));

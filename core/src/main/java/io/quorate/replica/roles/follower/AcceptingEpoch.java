@@ -29,7 +29,7 @@ final class AcceptingEpoch extends FollowerPhase {
 
     FollowerPhase enter() {
         link.onLeaderInfo(leaderInfo.capabilities());
-        context.standing().onAdmitted();
+        context.standing().onAdmitted(leaderInfo.historyId());
         long epoch = leaderInfo.newEpoch();
         if (epoch == history.acceptedEpoch()) {
             acknowledgeEpoch(OptionalLong.empty());
@@ -86,6 +86,7 @@ final class AcceptingEpoch extends FollowerPhase {
 
     private ReceivingHistory startSync(SyncMode mode) {
         context.outbox().emit(role.entered("synchronization - " + mode.text()));
+        context.standing().onSynchronizing();
         return new ReceivingHistory(this, mode);
     }
 

@@ -101,7 +101,10 @@ final class LearnerHandshakes {
 
     void sendLeaderInfo(Learner learner) {
         learner.setStage(Learner.Stage.EPOCH_PROPOSED);
-        learner.send(learner.leaderInfo(discovery.epoch(), leadership.broadcast.capabilities(timeoutMillis)));
+        learner.send(learner.leaderInfo(
+                discovery.epoch(),
+                leadership.broadcast.capabilities(timeoutMillis),
+                context.reports().historyId()));
     }
 
     void onAckEpoch(Learner learner, PeerMessage.AckEpoch ack) {

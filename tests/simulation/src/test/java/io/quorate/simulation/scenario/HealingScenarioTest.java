@@ -15,7 +15,6 @@ import io.quorate.simulation.world.Membership;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -67,45 +66,46 @@ final class HealingScenarioTest {
         scenario.assertConvergesWith("/kept");
     }
 
-    /// I-REJOIN: the others go on without a history id, and their first znode is older than the id of server 3.
+    /// I-REJOIN: without the id, the others would look foreign, as their first znode seems older than the history.
     @Test
-    void aFirstLeaderThatFailedBeforeItAnnouncedTheHistoryIdKeepsItsVote() {
+    void theHistoryIdOutlastsAFirstLeaderWhoseNotificationsAreLost() {
         Scenario scenario = three(_ -> {});
-        loseHistoryId(scenario);
-        scenario.crash(1, 2);
-
-        scenario.start(2, 3);
-
-        scenario.assertConvergesWith("/kept");
-    }
-
-    /// The new history looks like that of a first leader that has failed.
-    @Test
-    void aHistoryThatLostItsIdOutlastsAnEmptyMajority() {
-        Scenario scenario = Scenario.unchecked(3, 1, settings -> settings.guards = new GuardSettings(true, 0));
-        loseHistoryId(scenario);
-        scenario.crash(1, 2);
-        scenario.faults().data().replaceFiles(2, Map.of());
-        scenario.faults().data().replaceFiles(3, Map.of());
-        scenario.start(2, 3).pass(5);
-        assertThat(scenario.diskHas(2, "/kept")).isFalse();
-
-        scenario.start(1).pass(30);
-
-        scenario.assertAllHave("/kept");
-    }
-
-    /// Server 3 has a fast clock, and fails as the first leader. The others then create `/kept`.
-    private static void loseHistoryId(Scenario scenario) {
         scenario.faults().jumpClock(3, 60_000);
         Match.Latch leads = scenario.watch(3, Match.sends(PeerMessage.NewLeader.class));
         scenario.drop(3, Match.emits(Effect.SendNotification.class).and(_ -> leads.hasMatched()));
         scenario.start(2, 3).pass(1);
+        long id = scenario.disk(3).roster().birthMillis();
         scenario.faults().kill(3);
         scenario.clearRules();
         scenario.start(1).client(2).create("/kept");
-        scenario.pass(5);
-        assertThat(scenario.disk(2).roster().birthMillis()).isZero();
+        scenario.crash(1, 2);
+
+        scenario.start(2, 3);
+
+        assertThat(scenario.disk(1).roster().birthMillis()).isPositive().isEqualTo(id);
+        scenario.assertConvergesWith("/kept");
+    }
+
+    /// I-REJOIN: server 4 has saved an id that no quorum had, and the next leader has chosen another.
+    @Test
+    void theOnlyFollowerOfAFirstLeaderKeepsItsVote() {
+        Scenario scenario = Scenario.of(5, settings -> settings.guards = new GuardSettings(true, 0));
+        scenario.killBefore(3, Match.receives(PeerMessage.NewLeader.class));
+        Match.Latch acknowledges = scenario.watch(4, Match.sends(PeerMessage.Ack.class));
+        scenario.launch(3, 4, 5);
+        scenario.until("server 4 has adopted the epoch", acknowledges::hasMatched);
+        scenario.passMillis(100);
+        scenario.crash(3, 4, 5);
+        scenario.clearRules();
+        scenario.start(1, 2, 3).client(3).create("/kept");
+        long id = scenario.disk(3).roster().birthMillis();
+        assertThat(scenario.disk(4).roster().birthMillis()).isNotIn(0L, id);
+        scenario.crash(1, 2);
+
+        scenario.start(4, 5);
+
+        assertThat(scenario.disk(4).roster().birthMillis()).isEqualTo(id);
+        scenario.assertConvergesWith("/kept");
     }
 
     /// It has got neither a snapshot nor a txn.

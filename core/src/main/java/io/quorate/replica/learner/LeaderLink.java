@@ -48,6 +48,7 @@ public final class LeaderLink {
     private final Timer contact = new Timer(Timeout.LEADER_CONTACT);
     private final Timer inactivity = new Timer(Timeout.LEADER_INACTIVITY);
     private LinkId link;
+    private boolean hasLeaderInfo;
     private boolean upToDate;
     private int redials;
     private boolean hasFailed;
@@ -121,6 +122,7 @@ public final class LeaderLink {
     }
 
     public void onLeaderInfo(PeerCapabilities announced) {
+        hasLeaderInfo = true;
         contact.stop();
         if (announced.has(Feature.FAILOVER)) {
             suspicion.setLeaderTimeout(announced.leaderTimeoutMillis());
@@ -155,7 +157,10 @@ public final class LeaderLink {
             return;
         }
         // The new round may need this server's vote. A rejoining server would otherwise wait for `initLimit`.
-        if ((isRejoining || !contact.isStopped())
+        boolean mayBeNeeded = !hasLeaderInfo
+                && !role.isObserver()
+                && !notification.capabilities().mayRunZooKeeper();
+        if ((isRejoining || mayBeNeeded)
                 && notification.state() == ServerState.LOOKING
                 && notification.vote().round() > election.vote().round()) {
             fail(Sentence.of("server %s looks for a leader again", from));

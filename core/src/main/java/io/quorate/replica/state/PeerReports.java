@@ -96,7 +96,7 @@ public final class PeerReports {
         if (report.recoveredEpoch() > recoveredEpoch) {
             recoveredEpoch = report.recoveredEpoch();
             // If this server already has the recovered history, it must list itself again.
-            enrolledIn = null;
+            enrollLater();
             former.clear();
             reportedFormer.clear();
         }
@@ -116,6 +116,11 @@ public final class PeerReports {
         if (leader != null && enrolledIn.isVoter(self)) {
             addFormerReportedBy(leader);
         }
+    }
+
+    /// Leaves {@link #enroll} to the broadcast phase.
+    public void enrollLater() {
+        enrolledIn = null;
     }
 
     @SuppressWarnings("ReferenceEquality") // configurations are immutable, and are replaced when they change

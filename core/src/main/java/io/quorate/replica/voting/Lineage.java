@@ -95,7 +95,7 @@ public final class Lineage {
         // A first leader may fail before a quorum follows it, and the next one chooses another id.
         boolean isFinal = hasTxns()
                 || marks.wasStandalone()
-                || (reports.isFormer(self) && (marks.hasOwn() || isDamaged))
+                || (reports.isFormer(self) && (history.currentEpoch() > 0 || isDamaged))
                 || (isDamaged && readable.last().isAfter(Zxid.ZERO));
         Origin origin = originOf(isFinal ? reports.historyId() : 0, history.tree());
         if (isDamaged) {

@@ -89,11 +89,6 @@ final class Marks {
         return marks.getOrDefault(self, Mark.NONE);
     }
 
-    /// Whether this server has seen an epoch of its history established.
-    boolean hasOwn() {
-        return marks.containsKey(self);
-    }
-
     Progress toSave() {
         return new Progress(marks, epochs);
     }

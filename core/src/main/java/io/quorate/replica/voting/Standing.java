@@ -387,7 +387,12 @@ public final class Standing {
             transitionTo(new Voting(false));
         }
         lineage.onSynchronized();
-        reports.enroll(election.leader());
+        if (lineage.hasTxns() || self.equals(election.leader())) {
+            reports.enroll(election.leader());
+        } else {
+            // A former member takes its history id as final, but a first leader may yet fail to get a quorum.
+            reports.enrollLater();
+        }
         rollbacks.onSynchronized();
         adoptLeadersId();
     }

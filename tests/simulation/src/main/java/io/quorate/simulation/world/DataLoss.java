@@ -10,6 +10,7 @@ import io.quorate.simulation.report.Guarantee;
 import io.quorate.storage.memory.BitFlip;
 import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.zab.quorum.EnsembleConfig;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -164,6 +165,12 @@ public final class DataLoss {
         } else {
             wipe(server);
         }
+    }
+
+    /// Deletes a file of a running server, which is then not to blame if ZooKeeper cannot start on the others.
+    public void delete(int server, Path file) throws IOException {
+        machine(server).disk().delete(file);
+        machine(server).diskState().onDamagedWhileRunning();
     }
 
     /// Gives a stopped server any files, beyond all limits. Only for a world without checkers.

@@ -12,9 +12,11 @@ import io.quorate.replica.NewSessions;
 import io.quorate.replica.Rejoin;
 import io.quorate.simulation.world.EnsembleSettings;
 import io.quorate.simulation.world.Membership;
+import io.quorate.storage.directory.ProgressFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +42,7 @@ final class HealingScenarioTest {
         scenario.isolate(3);
         scenario.launch(3);
         scenario.pass(5);
-        scenario.machine(3).disk().delete(Path.of("/data/version-2/snapshot.0"));
+        scenario.faults().data().delete(3, Path.of("/data/version-2/snapshot.0"));
         scenario.heal();
         scenario.awaitServing(3);
 
@@ -106,6 +108,30 @@ final class HealingScenarioTest {
 
         assertThat(scenario.disk(4).roster().birthMillis()).isEqualTo(id);
         scenario.assertConvergesWith("/kept");
+    }
+
+    /// I-REJOIN: the empty history has the higher epoch, and a power failure has erased the files that are not synced.
+    @Test
+    void theEmptyHistoryOfAWipedMajorityYieldsAfterAPowerFailure() throws IOException {
+        Scenario scenario = Scenario.unchecked(3, 1, settings -> settings.guards = new GuardSettings(true, 0));
+        ScriptedClient client = scenario.startAll().client(3);
+        client.create("/kept");
+        client.disconnect();
+        scenario.crashAll();
+        scenario.faults().data().replaceFiles(1, Map.of());
+        scenario.faults().data().replaceFiles(2, Map.of());
+        scenario.start(1, 2).restart(1, 2);
+        scenario.pass(1);
+        scenario.crash(1, 2);
+        for (int server : List.of(1, 2)) {
+            scenario.machine(server).disk().delete(Path.of("/data/version-2", ProgressFile.NAME));
+        }
+
+        scenario.launch(2, 3);
+        scenario.pass(10);
+        scenario.start(1).awaitServing(2, 3);
+
+        scenario.assertAllHave("/kept");
     }
 
     /// It has got neither a snapshot nor a txn.

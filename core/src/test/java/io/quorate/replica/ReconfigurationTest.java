@@ -357,6 +357,33 @@ class ReconfigurationTest {
         assertThat(ensemble.leaderId()).isEqualTo(1);
     }
 
+    /// Server 1 was once the only voter, and lacks the latest change. That does not mean that the change was dropped.
+    @Test
+    void outdatedConfigurationWinsNoVoteOfAServerThatIsAddedAgain() {
+        begin(1, 5);
+        String alone = text(1);
+        startNonVoter(2);
+        startNonVoter(3);
+        reconfig(1, serverLine(2, Role.PARTICIPANT), "1");
+        ensemble.await(() -> ensemble.leads(2), 20);
+        settle(2, 3);
+        create(3, "/in-a-later-epoch");
+        ensemble.run(1_000);
+        ensemble.crash(1, 3);
+        ensemble.isolate(3);
+        ensemble.server(3).disk.deleteConfigurations();
+        ensemble.start(3, with(ensemble.config, 3, Role.PARTICIPANT));
+        ensemble.trace.clear();
+
+        Vote vote = new Vote(new ServerId(1), Zxid.startOf(1), 9, 1);
+        ensemble.server(3)
+                .post(new Event.NotificationReceived(
+                        new ServerId(1), new ElectionNotification(ServerState.LOOKING, vote, 2, alone)));
+        ensemble.run(5_000);
+
+        assertThat(ensemble.trace).isNotEmpty().noneMatch(line -> line.contains("now votes for 1"));
+    }
+
     /// The configuration files are written before the reconfig txn. Without the txn, this server has acknowledged
     /// nothing, and as a leader it must not activate a configuration that is in no history.
     @Test

@@ -59,8 +59,7 @@ public final class ElectionCodec {
         } else {
             out.writeInt(FORMAT_WITH_CONFIG);
             out.writeString(notification.config());
-            TaggedFields.of(notification.capabilities(), notification.suspectsLeader(), notification.report())
-                    .write(LegacyTrailers.NOTIFICATION, out);
+            TaggedFields.of(notification).write(LegacyTrailers.NOTIFICATION, out);
         }
         return out.toByteArray();
     }
@@ -88,7 +87,14 @@ public final class ElectionCodec {
         String config = in.readNonNullString("configuration of a notification");
         TaggedFields added = TaggedFields.read(LegacyTrailers.NOTIFICATION, in);
         return new ElectionNotification(
-                state, vote, version, config, added.capabilities(), added.suspectsLeader(), added.report());
+                state,
+                vote,
+                version,
+                config,
+                added.capabilities(),
+                added.suspectsLeader(),
+                added.report(),
+                added.proposedConfig());
     }
 
     private static ServerState readState(JuteReader in) {

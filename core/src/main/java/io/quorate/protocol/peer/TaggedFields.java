@@ -22,7 +22,11 @@ import org.jspecify.annotations.Nullable;
 /// empty block. The block is found from the end of the message, so it does not depend on the {@link LegacyTrailers}
 /// before it.
 record TaggedFields(
-        PeerCapabilities capabilities, boolean suspectsLeader, PeerReport report, SnapshotPart snapshotPart) {
+        PeerCapabilities capabilities,
+        boolean suspectsLeader,
+        PeerReport report,
+        SnapshotPart snapshotPart,
+        String proposedConfig) {
     static final TaggedFields NONE = of(PeerCapabilities.NONE);
 
     /// `QuorateT` in ASCII.
@@ -40,18 +44,28 @@ record TaggedFields(
     private static final int PROGRESS = 7; // boolean outdated, Progress
     private static final int SNAPSHOT_PART = 8; // SnapshotPart
     private static final int HISTORY = 9; // HistorySummary, only with PROGRESS
-    private static final int LAST_TAG = HISTORY;
+    private static final int PROPOSED_CONFIG = 10; // string
+    private static final int LAST_TAG = PROPOSED_CONFIG;
 
     static TaggedFields of(PeerCapabilities capabilities) {
         return of(capabilities, false, PeerReport.NONE);
     }
 
     static TaggedFields of(PeerCapabilities capabilities, boolean suspectsLeader, PeerReport report) {
-        return new TaggedFields(capabilities, suspectsLeader, report, SnapshotPart.NONE);
+        return new TaggedFields(capabilities, suspectsLeader, report, SnapshotPart.NONE, "");
     }
 
     static TaggedFields of(SnapshotPart part) {
-        return new TaggedFields(PeerCapabilities.NONE, false, PeerReport.NONE, part);
+        return new TaggedFields(PeerCapabilities.NONE, false, PeerReport.NONE, part, "");
+    }
+
+    static TaggedFields of(ElectionNotification notification) {
+        return new TaggedFields(
+                notification.capabilities(),
+                notification.suspectsLeader(),
+                notification.report(),
+                SnapshotPart.NONE,
+                notification.proposedConfig());
     }
 
     /// Ends a message: first for earlier releases, then with the block.
@@ -93,6 +107,9 @@ record TaggedFields(
         HistorySummary history = report.history();
         if (history != null) {
             writeField(HISTORY, history::write, out);
+        }
+        if (!proposedConfig.isEmpty()) {
+            writeField(PROPOSED_CONFIG, value -> value.writeString(proposedConfig), out);
         }
         return out.toByteArray();
     }
@@ -153,7 +170,8 @@ record TaggedFields(
                         valueOr(0, values.get(GRACE_MILLIS), JuteReader::readInt)),
                 values.containsKey(SUSPECTS_LEADER),
                 valueOr(report, values.get(PROGRESS), in -> report.with(in.readBoolean(), Progress.read(in), history)),
-                valueOr(SnapshotPart.NONE, values.get(SNAPSHOT_PART), SnapshotPart::read));
+                valueOr(SnapshotPart.NONE, values.get(SNAPSHOT_PART), SnapshotPart::read),
+                valueOr("", values.get(PROPOSED_CONFIG), in -> in.readNonNullString("proposed configuration")));
     }
 
     private static <T> T valueOr(T absent, @Nullable JuteReader value, Function<JuteReader, T> decoder) {

@@ -41,6 +41,7 @@ public final class Looking implements Role {
     private final Timer electionDelay = new Timer(Timeout.ELECTION_DELAY);
     private final Timer readOnlyDelay = new Timer(Timeout.READ_ONLY);
     private final Timer rejoinLimit = new Timer(Timeout.REJOIN);
+    private final Timer missedProposal = new Timer(Timeout.MISSED_PROPOSAL);
     private boolean isHandOver;
     private boolean electionStarted;
     private boolean hasStalled;
@@ -113,8 +114,20 @@ public final class Looking implements Role {
         }
         if (event instanceof Event.NotificationReceived(ServerId from, var notification)) {
             joinLoneLeader(from, notification);
+            learnMissedProposal(from, notification);
         }
         return advance();
+    }
+
+    private void learnMissedProposal(ServerId from, ElectionNotification notification) {
+        if (!notification.proposedConfig().isEmpty()
+                && electionStarted
+                && election.isSearching()
+                && context.hasFullVote()
+                && !context.standing().ignores(from, notification)
+                && context.membership().learnMissedProposal(from, notification)) {
+            missedProposal.start(clock.nowNanos(), clock.ticksNanos(settings.syncLimitTicks()));
+        }
     }
 
     /// A server that leads with the oracle's permission has no quorum to confirm it. Following it is safe: once
@@ -158,6 +171,10 @@ public final class Looking implements Role {
         if (!electionStarted && !tryStartElection()) {
             return this;
         }
+        if (election.isSearching() && missedProposal.isDue(clock.nowNanos())) {
+            missedProposal.stop();
+            context.membership().forgetMissedProposal();
+        }
         if (election.isSearching() && !context.membership().configurations().equals(electionConfigs)) {
             // The set of voters has changed, so restart the election.
             lookForLeader();
@@ -168,6 +185,10 @@ public final class Looking implements Role {
         if (election.isSearching()) {
             giveUpWithoutQuorum();
             return tryEnterReadOnly() ? new ReadOnly(context, pipeline, this) : this;
+        }
+        if (context.membership().config().isVoter(election.vote().leader())) {
+            // This leader may not have the change, and this server must not activate it.
+            context.membership().forgetMissedProposal();
         }
         if (designated == null && election.hasChangedItsVote()) {
             // The candidate that had this vote may have won with it, and would wait for this server.
@@ -240,6 +261,7 @@ public final class Looking implements Role {
             history.saveEpochs(history.currentEpoch() + 1, history.currentEpoch());
             return false;
         }
+        context.membership().forgetMissedProposal();
         electionStarted = true;
         if (designated != null) {
             election.acceptDesignatedLeader(
@@ -290,7 +312,8 @@ public final class Looking implements Role {
             return electionDelay.isRunning(clock.nowNanos()) ? electionDelay.atNanos() : Long.MAX_VALUE;
         }
         boolean awaitsReadOnly = readOnlyDelay.isRunning(clock.nowNanos());
-        long electionNanos = Math.min(election.wakeAtNanos(), rejoinLimit.atNanos());
+        long electionNanos =
+                Math.min(election.wakeAtNanos(), Math.min(rejoinLimit.atNanos(), missedProposal.atNanos()));
         return awaitsReadOnly ? Math.min(readOnlyDelay.atNanos(), electionNanos) : electionNanos;
     }
 

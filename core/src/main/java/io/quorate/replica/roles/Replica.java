@@ -285,7 +285,9 @@ public final class Replica {
             return false;
         }
         EnsembleConfig received = membership.tryParse(notification.config());
-        if (received == null || received.version() <= membership.config().version()) {
+        if (received == null
+                || received.version() <= membership.config().version()
+                || membership.isKnownToBeReplaced(received)) {
             return false;
         }
         // The sender may be outdated too. If this server's history has a newer configuration, both need a quorum.

@@ -3,6 +3,7 @@ package io.quorate.replica.state;
 import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.replica.Effect;
@@ -33,6 +34,12 @@ public final class Membership {
     /// The configuration in the tree that was recovered at startup.
     private final String recoveredConfig;
 
+    /// The last txn of that tree.
+    private final Zxid recoveredZxid;
+
+    /// Whether the proposed configuration is from {@link #learnMissedProposal}.
+    private boolean hasMissedProposal;
+
     public Membership(
             Settings settings,
             History history,
@@ -47,6 +54,7 @@ public final class Membership {
         this.outbox = outbox;
         this.configurations = configurations;
         recoveredConfig = history.tree().configText();
+        recoveredZxid = history.tree().zxid();
         previous = configurations.current();
     }
 
@@ -87,6 +95,17 @@ public final class Membership {
         proposeIfNewer(recoveredConfig);
     }
 
+    /// Whether the recovered tree proves that `config` has been replaced, although the configuration files do not: an
+    /// operator rewrites them to add a removed server again. A txn of a later epoch proves a change committed.
+    public boolean isKnownToBeReplaced(EnsembleConfig config) {
+        EnsembleConfig inTree = tryParse(recoveredConfig);
+        return inTree != null
+                && inTree.version()
+                        > Math.max(config.version(), configurations.newest().version())
+                && recoveredZxid.counter() > 0
+                && recoveredZxid.epoch() > new Zxid(inTree.version()).epoch();
+    }
+
     private void proposeIfNewer(String text) {
         EnsembleConfig config = tryParse(text);
         if (config != null && config.version() > configurations.newest().version()) {
@@ -118,12 +137,43 @@ public final class Membership {
     /// the txn. This server has not acknowledged it and must not activate it as a leader. The proposal is kept if
     /// it is from an epoch before `currentEpoch`, because a leader then sent it in NEWLEADER.
     public void discardUnloggedProposal() {
-        Zxid proposed = new Zxid(configurations.newest().version());
-        if (configurations.isChanging()
-                && !proposed.isEpochStart()
-                && proposed.isAfter(history.lastLogged())
-                && proposed.epoch() >= history.currentEpoch()) {
+        if (configurations.isChanging() && isUnlogged(configurations.newest())) {
             update(Configurations.of(config()));
+        }
+    }
+
+    private boolean isUnlogged(EnsembleConfig config) {
+        Zxid proposed = new Zxid(config.version());
+        return !proposed.isEpochStart()
+                && proposed.isAfter(history.lastLogged())
+                && proposed.epoch() >= history.currentEpoch();
+    }
+
+    /// Records a change that this server has missed, so that it can elect a voter that the change adds. If that voter
+    /// has the longest history, no other server may lead.
+    ///
+    /// @return whether it was recorded; call {@link #forgetMissedProposal} unless such a voter is elected
+    public boolean learnMissedProposal(ServerId from, ElectionNotification notification) {
+        EnsembleConfig proposed = tryParse(notification.proposedConfig());
+        if (proposed == null || configurations.isChanging() || !isUnlogged(proposed)) {
+            return false;
+        }
+        EnsembleConfig active = tryParse(notification.config());
+        if (active != null
+                && active.version() == config().version()
+                && config().isVoter(from)
+                && config().isVoter(settings.self())) {
+            propose(proposed);
+        }
+        hasMissedProposal = configurations.isChanging();
+        return hasMissedProposal;
+    }
+
+    /// Keeps the proposal if a leader has sent its txn since.
+    public void forgetMissedProposal() {
+        if (hasMissedProposal) {
+            hasMissedProposal = false;
+            discardUnloggedProposal();
         }
     }
 

@@ -5,7 +5,7 @@ import io.quorate.zab.timer.Timer;
 import java.util.concurrent.TimeUnit;
 
 /// Timing for a candidate that is a voter only in the proposed configuration. Servers that do not know that
-/// configuration ignore it, while the others vote only for it. It therefore alternates between running and
+/// configuration may ignore it, while the others vote only for it. It therefore alternates between running and
 /// withdrawing, and doubles the period each time.
 final class Candidacy {
     private static final long MIN_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -104,6 +104,11 @@ public final class Notifier {
     }
 
     ElectionNotification notification(ServerState senderState, Vote vote) {
-        return new ElectionNotification(senderState, vote, FORMAT_WITH_CONFIG, configText, capabilities, false, report);
+        boolean isForNewVoter = senderState == ServerState.LOOKING
+                && configurations.isVoter(vote.leader())
+                && !configurations.current().isVoter(vote.leader());
+        String proposed = isForNewVoter ? configurations.newest().text() : "";
+        return new ElectionNotification(
+                senderState, vote, FORMAT_WITH_CONFIG, configText, capabilities, false, report, proposed);
     }
 }

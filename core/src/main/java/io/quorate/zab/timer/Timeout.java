@@ -25,6 +25,8 @@ public enum Timeout {
     CANDIDACY,
     /// As the last {@link #CANDIDACY}. It may be a candidate again.
     CANDIDACY_PAUSE,
+    /// `syncLimit`. A voter forgets a proposed configuration that it knows only from the election.
+    MISSED_PROPOSAL,
     /// One tick, and at least 2 s. Read-only mode starts, if it is enabled.
     READ_ONLY,
     /// `initLimit`. A damaged server ends, as the voters with data are no quorum.

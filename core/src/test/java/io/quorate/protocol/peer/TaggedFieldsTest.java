@@ -88,7 +88,7 @@ final class TaggedFieldsTest {
     @Test
     void theBlockKeepsItsBytesAndNeedsNoTrailers() {
         var capabilities = new PeerCapabilities(Set.of(Feature.values()), 1 << 20, 800, 1000);
-        var fields = new TaggedFields(capabilities, true, REPORT.with(true, Progress.NONE, null), PART);
+        var fields = new TaggedFields(capabilities, true, REPORT.with(true, Progress.NONE, null), PART, "");
         String block = block("00000001 00000008 000000000000003f"
                 + "00000002 00000004 00100000"
                 + "00000003 00000004 00000320"
@@ -136,7 +136,14 @@ final class TaggedFieldsTest {
         var history = new HistorySummary(
                 new HistorySummary.Origin(6, 7), 2, Zxid.of(2, 5), Zxid.of(2, 8), true, false, true, false);
         var full = new ElectionNotification(
-                ServerState.FOLLOWING, vote, 2, "version=0", SERVER, true, REPORT.with(true, PROGRESS, history));
+                ServerState.FOLLOWING,
+                vote,
+                2,
+                "version=0",
+                SERVER,
+                true,
+                REPORT.with(true, PROGRESS, history),
+                "version=1");
 
         assertThat(ElectionCodec.write(full)).startsWith(hex(hex(ElectionCodec.write(plain)) + TXN_LIMIT + FLAG));
         assertThat(ElectionCodec.read(ElectionCodec.write(full))).isEqualTo(full);

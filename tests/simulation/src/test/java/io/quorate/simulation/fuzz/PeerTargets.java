@@ -142,7 +142,8 @@ final class PeerTargets {
                             read.config(),
                             read.capabilities(),
                             read.suspectsLeader(),
-                            read.report()),
+                            read.report(),
+                            read.proposedConfig()),
                     ElectionCodec.read(ElectionCodec.write(read)));
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.NewSessions;
 import io.quorate.simulation.client.Operator;
@@ -230,6 +231,55 @@ final class ReconfigurationScenarioTest {
         if (receiving.size() == 4) {
             assertThat(scenario.members()).containsExactly(3, 4, 5);
         }
+    }
+
+    /// Server 1 has missed the change that adds 4 and 5, server 2 has missed the write after it, and the leader is
+    /// gone.
+    private static Scenario withNewVotersAhead() {
+        Scenario scenario = three(4, 5);
+        ScriptedClient client = scenario.client(LEADER);
+        scenario.crash(1);
+        scenario.drop(LEADER, Match.receives(PeerMessage.Ack.class));
+        client.reconfigureAsync(null, 4, 5);
+        scenario.passMillis(100);
+        scenario.drop(2, Match.receives(PeerMessage.Proposal.class));
+        client.createAsync("/behind");
+        scenario.passMillis(100);
+        scenario.crash(LEADER);
+        scenario.clearRules();
+        return scenario;
+    }
+
+    /// I-LIVENESS: only a new voter may lead, and it needs the vote of a server that has never heard of it.
+    @Test
+    void aVoterThatMissedAChangeElectsOneOfItsNewVoters() {
+        Scenario scenario = withNewVotersAhead();
+
+        scenario.start(1);
+
+        assertThat(scenario.leader()).isIn(4, 5);
+        scenario.assertConvergesWith("/behind");
+        assertThat(scenario.members()).containsExactly(1, 2, 3, 4, 5);
+    }
+
+    /// I-CONFIG-CHAIN: the change is not in its history, so it must not wait for the new voters forever.
+    @Test
+    void aVoterForgetsAMissedChangeIfTheElectionFails() {
+        Scenario scenario = withNewVotersAhead();
+        scenario.drop(1, Match.emits(Effect.SendNotification.class).and(_ -> knowsChange(scenario)));
+        scenario.launch(1);
+        scenario.until("server 1 has heard of the change", () -> knowsChange(scenario));
+
+        scenario.crash(2, 4, 5);
+        scenario.pass(30);
+
+        assertThat(knowsChange(scenario)).isFalse();
+        scenario.clearRules();
+        scenario.assertConverges();
+    }
+
+    private static boolean knowsChange(Scenario scenario) {
+        return scenario.isUp(1) && scenario.machine(1).configurations().isChanging();
     }
 
     /// I-CONFIG-CHAIN: the leader crashes when only some servers have received the commit of a reconfiguration.

@@ -1,5 +1,7 @@
 package io.quorate.simulation.world;
 
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// What has happened to the data on a machine's disk, whether or not its server has noticed.
@@ -26,6 +28,20 @@ final class DiskState {
     /// Whether the server's last start found unusable files, and it has neither given up nor been admitted.
     private boolean waits;
 
+    private final Set<Long> startMillis = new HashSet<>();
+    private final Set<Long> wipedStartMillis = new HashSet<>();
+
+    /// Avoids the very millisecond of a start that only a wiped disk knew. No server could, and it would repeat its
+    /// session ids.
+    long distinctFromWipedStarts(long recordedMillis) {
+        long millis = recordedMillis;
+        while (wipedStartMillis.contains(millis)) {
+            millis++;
+        }
+        startMillis.add(millis);
+        return millis;
+    }
+
     void onDamaged() {
         damages++;
         damaged = true;
@@ -38,6 +54,7 @@ final class DiskState {
     }
 
     void onWiped(boolean asNew) {
+        wipedStartMillis.addAll(startMillis);
         damages = 0;
         hasHiddenDamage = false;
         damaged = false;

@@ -157,7 +157,8 @@ final class ServerProcess {
                 new GuardSettings(
                         setting.guards().healsFromPeers(), machine.memoryLimitBytes(), machine.memoryLimitBytes()),
                 machine.random().nextLong());
-        long startMillis = directory.recordStart(machine.clock().wallMillis());
+        long startMillis = machine.diskState()
+                .distinctFromWipedStarts(directory.recordStart(machine.clock().wallMillis()));
         Replica replica = new Replica(settings, configurations, recovered, startMillis);
         return new ServerProcess(
                 world, machine, new ServerLogic.QuorateReplica(replica), directory, recovered, configurations);

@@ -86,6 +86,11 @@ record DirectoryHandover(String name, Flavor other, Map<String, String> settings
         try (var session = new RawSession(server, SESSION_MILLIS)) {
             session.createEphemeral(LASTING);
             fill(server);
+            if (other == Flavor.APACHE_3_4 || other == Flavor.APACHE_3_5) {
+                // These releases log a session's close without its ephemerals. If the close overlaps a snapshot,
+                // ZooKeeper itself restores an older pzxid for their parent. A later create sets the pzxid again.
+                session.createEphemeral("/after-the-close");
+            }
             handOver(alone, QUORATE);
             assertThat(ApacheReader.restore(server).sessions()).containsEntry(session.id(), SESSION_MILLIS);
         }

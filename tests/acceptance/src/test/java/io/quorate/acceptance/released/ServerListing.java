@@ -70,7 +70,9 @@ final class ServerListing {
             }
             for (String request : requests) {
                 if (request.startsWith(JSON_WORD)) {
-                    String text = FourLetterWord.ask(clientPort, request.substring(JSON_WORD.length()));
+                    String word = request.substring(JSON_WORD.length());
+                    // The argument of `hour` is an uptime.
+                    String text = FourLetterWord.ask(clientPort, word.equals("hour") ? word + "\0".repeat(8) : word);
                     JsonFields.of(request, text).forEach(this::add);
                 } else {
                     reply(request, send(http, session.fillIn(request)));

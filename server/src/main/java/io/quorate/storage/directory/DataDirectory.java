@@ -36,6 +36,9 @@ public final class DataDirectory implements Closeable {
 
     public static final String LOCK = "quorate.lock";
 
+    /// The name of {@link #forkFile}.
+    public static final String FORK = "fork";
+
     /// Prefix of a file that is still being written. ZooKeeper ignores such files.
     public static final String UNFINISHED_PREFIX = "unfinished-";
 
@@ -50,6 +53,7 @@ public final class DataDirectory implements Closeable {
     private final StartTimes startTimes;
     private final PeerTxnLimitsFile peerTxnLimits;
     private final RejoinFiles rejoinFiles;
+    private final ChecksummedFile forkFile;
     private final ProgressFile progress;
     private final LostWrites lostWrites;
     private final HistoryEnd historyEnd;
@@ -89,6 +93,7 @@ public final class DataDirectory implements Closeable {
         this.peerTxnLimits =
                 new PeerTxnLimitsFile(new ChecksummedFile(disk, snapshotDirectory, PeerTxnLimitsFile.NAME));
         this.rejoinFiles = new RejoinFiles(disk, snapshotDirectory);
+        this.forkFile = new ChecksummedFile(disk, snapshotDirectory, FORK);
         this.progress = new ProgressFile(disk, snapshotDirectory.resolve(ProgressFile.NAME));
         this.lostWrites = new LostWrites(disk, snapshotDirectory);
         this.historyEnd = new HistoryEnd(disk, snapshotDirectory, log::durable);
@@ -300,6 +305,11 @@ public final class DataDirectory implements Closeable {
         return rejoinFiles.roster();
     }
 
+    /// Holds the name and the base of a history that this server has begun without a quorum.
+    public ChecksummedFile forkFile() {
+        return forkFile;
+    }
+
     public ProgressFile progress() {
         return progress;
     }
@@ -463,7 +473,7 @@ public final class DataDirectory implements Closeable {
     }
 
     List<SmallFile> smallFiles() {
-        return Stream.of(epochs.files(), rejoinFiles.files(), List.of(startTimes.file(), peerTxnLimits.file()))
+        return Stream.of(epochs.files(), rejoinFiles.files(), List.of(startTimes.file(), peerTxnLimits.file(), forkFile))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -225,6 +225,7 @@ public record Inspection(Disk disk, int maxRecordBytes) {
                                 HistoryEnd.NAME,
                                 LogLocation.NAME,
                                 RecoveryMarker.NAME,
+                                DataDirectory.FORK,
                                 DataDirectory.LOCK)
                         .contains(name.endsWith(".tmp") ? name.substring(0, name.length() - 4) : name);
     }

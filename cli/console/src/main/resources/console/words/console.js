@@ -297,7 +297,7 @@ export const CHINESE = {
   size: '大小',
   snapshot: '快照',
   log: '日志',
-  replaced: '恢复前的数据',
+  replaced: '被替换的数据',
 
   // Used by the znode page, too.
   path: '路径',

@@ -28,6 +28,11 @@ public interface Disk {
         return 0;
     }
 
+    /// How much more can be written in `directory`; {@link Long#MAX_VALUE} if that is not known.
+    default long freeBytes(Path directory) {
+        return Long.MAX_VALUE;
+    }
+
     /// Reads from `offset` to the end.
     InputStream read(Path file, long offset) throws IOException;
 

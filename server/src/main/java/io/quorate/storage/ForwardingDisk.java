@@ -41,6 +41,11 @@ public abstract class ForwardingDisk implements Disk {
     }
 
     @Override
+    public long freeBytes(Path directory) {
+        return disk.freeBytes(directory);
+    }
+
+    @Override
     public InputStream read(Path file, long offset) throws IOException {
         return disk.read(file, offset);
     }

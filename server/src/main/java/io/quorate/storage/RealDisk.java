@@ -88,6 +88,13 @@ public final class RealDisk implements Disk {
     }
 
     @Override
+    public long freeBytes(Path directory) {
+        long freeBytes = directory.toFile().getUsableSpace();
+        // Some network file systems report no size.
+        return directory.toFile().getTotalSpace() > 0 ? freeBytes : Long.MAX_VALUE;
+    }
+
+    @Override
     public InputStream read(Path file, long offset) throws IOException {
         return Channels.newInputStream(
                 FileChannel.open(file, StandardOpenOption.READ).position(offset));

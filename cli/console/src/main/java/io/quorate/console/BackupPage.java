@@ -2,7 +2,7 @@ package io.quorate.console;
 
 import io.quorate.admin.Fields;
 import io.quorate.runtime.configuration.ServerConfig;
-import io.quorate.storage.directory.SnapshotInstallation;
+import io.quorate.storage.directory.KeptSet;
 import io.quorate.storage.inspection.Inspection;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,14 +64,14 @@ record BackupPage(ServerConfig config, long lastBackupMillis) {
         return held;
     }
 
-    /// @param kind `snapshot` or `log`; `replaced` for files from before a restore
+    /// @param kind `snapshot` or `log`; `replaced` for files that a restore, an installation or a truncation has kept
     private record Held(String name, String kind, long timeMillis, long sizeBytes) {
         /// Null for other files, and those that are purged meanwhile.
         static @Nullable Held of(Path path) throws IOException {
             String name = String.valueOf(path.getFileName());
             String kind = Inspection.isSnapshot(name)
                     ? "snapshot"
-                    : Inspection.isLog(name) ? "log" : SnapshotInstallation.isReplaced(name) ? "replaced" : null;
+                    : Inspection.isLog(name) ? "log" : KeptSet.of(name) != null ? "replaced" : null;
             if (kind == null) {
                 return null;
             }

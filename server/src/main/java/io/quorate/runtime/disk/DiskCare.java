@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,7 +42,7 @@ public final class DiskCare {
     private final DiskGuards guards;
     private final DataDirectory directory;
     private final SpaceGauge gauge;
-    private final @Nullable SpaceReclaimer reclaimer;
+    private final SpaceReclaimer reclaimer;
     private final AtomicLong unpublishedReclaimedBytes = new AtomicLong();
     private final Semaphore shortage = new Semaphore(0);
     private final List<Thread> threads = new ArrayList<>();
@@ -59,9 +58,7 @@ public final class DiskCare {
         guards = config.storage().guards();
         retainCount = config.storage().retainedSnapshots();
         gauge = SpaceGauge.of(config);
-        reclaimer = guards.purgesWhenLow()
-                ? new SpaceReclaimer(directory, gauge, unpublishedReclaimedBytes::addAndGet)
-                : null;
+        reclaimer = new SpaceReclaimer(directory, gauge, guards.purgesWhenLow(), unpublishedReclaimedBytes::addAndGet);
     }
 
     public void setRetainCount(int count) {
@@ -72,9 +69,7 @@ public final class DiskCare {
     public void makeRoomToStart(Tree recovered) {
         snapshotBytes = snapshotBytesOf(recovered.znodeCount(), recovered.approximateDataSize());
         try {
-            if (reclaimer != null) {
-                reclaimer.reclaim(retainCount, snapshotBytes, null);
-            }
+            reclaimer.reclaim(retainCount, snapshotBytes, null);
         } catch (IOException e) {
             LOG.warn("Cannot free disk space: {}", e.toString());
         } catch (InterruptedException e) {
@@ -95,10 +90,7 @@ public final class DiskCare {
         directory.log().reportSuspectsTo(check::suspect);
         threads.add(fatalErrors.thread("file-check", check));
         threads.add(fatalErrors.thread("disk-watch", () -> watch(server)));
-        SpaceReclaimer allowed = reclaimer;
-        if (allowed != null) {
-            threads.add(fatalErrors.thread("disk-reclaim", () -> reclaim(allowed, checkpoints)));
-        }
+        threads.add(fatalErrors.thread("disk-reclaim", () -> reclaim(checkpoints)));
         for (Thread thread : threads) {
             thread.setDaemon(true);
             thread.start();
@@ -151,12 +143,12 @@ public final class DiskCare {
         return new DiskSpace(path, volume.freeBytes(), volume.totalBytes(), lowBytes);
     }
 
-    private void reclaim(SpaceReclaimer allowed, Checkpoints checkpoints) {
+    private void reclaim(Checkpoints checkpoints) {
         try {
             while (true) {
                 shortage.acquire();
                 try {
-                    allowed.reclaim(retainCount, snapshotBytes, checkpoints);
+                    reclaimer.reclaim(retainCount, snapshotBytes, checkpoints);
                 } catch (IOException e) {
                     LOG.warn("Cannot free disk space: {}", e.getMessage());
                     Thread.sleep(RETRY_DELAY);

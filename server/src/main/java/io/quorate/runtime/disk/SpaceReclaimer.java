@@ -5,6 +5,7 @@ import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.HistoryListing;
 import io.quorate.storage.directory.Maintenance;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,17 +24,20 @@ final class SpaceReclaimer {
     private final DataDirectory directory;
     private final Maintenance maintenance;
     private final SpaceGauge gauge;
+    private final boolean mayPurge;
     private final LongConsumer onReclaimed;
 
     /// The files as each purge has left them, by its number of retained snapshots. A purge reads whole snapshots, so
     /// it is not repeated on the same files.
     private final Map<Integer, List<?>> purged = new HashMap<>();
 
+    /// @param mayPurge if false, only `previous-*` and `truncated-*` are deleted, which must never fill a disk
     /// @param onReclaimed receives the size of the deleted files
-    SpaceReclaimer(DataDirectory directory, SpaceGauge gauge, LongConsumer onReclaimed) {
+    SpaceReclaimer(DataDirectory directory, SpaceGauge gauge, boolean mayPurge, LongConsumer onReclaimed) {
         this.directory = directory;
         this.maintenance = new Maintenance(directory);
         this.gauge = gauge;
+        this.mayPurge = mayPurge;
         this.onReclaimed = onReclaimed;
     }
 
@@ -42,12 +46,19 @@ final class SpaceReclaimer {
     void reclaim(int retainCount, long snapshotBytes, @Nullable Checkpoints checkpoints)
             throws IOException, InterruptedException {
         Reading space = gauge.read(snapshotBytes);
-        if (space.isBelow(Volume::purgeBytes)) {
+        if (mayPurge && space.isBelow(Volume::purgeBytes)) {
             report(
                     space,
                     purge(retainCount, checkpoints),
                     "files that the newest " + retainCount + " snapshots make superfluous");
             space = gauge.read(snapshotBytes);
+        }
+        if (space.isBelow(Volume::urgentBytes)) {
+            onReclaimed.accept(maintenance.deleteKeptWhile(folder -> isUrgent(folder, snapshotBytes)));
+            space = gauge.read(snapshotBytes);
+        }
+        if (!mayPurge) {
+            return;
         }
         if (space.isBelow(Volume::urgentBytes)) {
             report(space, purge(1, checkpoints), "files that the newest snapshot makes superfluous");
@@ -61,6 +72,11 @@ final class SpaceReclaimer {
         if (space.isBelow(volume -> volume.urgentBytes() / 2)) {
             report(space, maintenance.deleteSetAside(), "damaged files that had been set aside");
         }
+    }
+
+    private boolean isUrgent(Path folder, long snapshotBytes) {
+        Reading space = gauge.read(snapshotBytes);
+        return (folder.equals(directory.snapshotDirectory()) ? space.data() : space.log()).isBelow(Volume::urgentBytes);
     }
 
     private long purge(int retainCount, @Nullable Checkpoints checkpoints) throws IOException, InterruptedException {

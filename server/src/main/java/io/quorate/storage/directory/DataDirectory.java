@@ -95,7 +95,7 @@ public final class DataDirectory implements Closeable {
         this.rejoinFiles = new RejoinFiles(disk, snapshotDirectory);
         this.forkFile = new ChecksummedFile(disk, snapshotDirectory, FORK);
         this.progress = new ProgressFile(disk, snapshotDirectory.resolve(ProgressFile.NAME));
-        this.lostWrites = new LostWrites(disk, snapshotDirectory);
+        this.lostWrites = new LostWrites(this, disk, snapshotDirectory);
         this.historyEnd = new HistoryEnd(disk, snapshotDirectory, log::durable);
         this.locks = new DirectoryLocks(disk, settings.autocreateDirectories());
     }
@@ -370,21 +370,23 @@ public final class DataDirectory implements Closeable {
     }
 
     /// Replaces all snapshots and logs with a snapshot of `source`, durably. The files of a superseded history,
-    /// and those with {@link LostWrites}, are kept, as by {@link #replaceState}.
+    /// and those with {@link LostWrites}, are kept as by {@link #replaceState}; all others within {@link
+    /// KeptSetLimits}.
     public void installSnapshot(SnapshotSource source) {
         boolean isKept = lostWrites.takeKeptBy(source.zxid()) || rejoinMarker() == RejoinMarker.SUPERSEDED;
-        install(source, isKept ? OldFiles.KEPT : OldFiles.DELETED);
+        install(source, isKept ? OldFiles.REPLACED : OldFiles.PREVIOUS);
     }
 
-    /// Like {@link #installSnapshot}, but renames the old files instead of deleting them; see
+    /// Like {@link #installSnapshot}, but keeps the old files until the operator deletes them; see
     /// {@link SnapshotInstallation}.
     public void replaceState(SnapshotSource source) {
-        install(source, OldFiles.KEPT);
+        install(source, OldFiles.REPLACED);
     }
 
     private void install(SnapshotSource source, OldFiles oldFiles) {
         checkNotDamaged();
         log.stop();
+        new KeptSetLimits(this).makeRoom();
         epochs.adoptAround(source.zxid().epoch(), () -> replaceFiles(source, oldFiles));
     }
 
@@ -402,7 +404,7 @@ public final class DataDirectory implements Closeable {
         }
     }
 
-    /// Removes all txns after `zxid`, durably. The caller must call {@link #load} next.
+    /// Moves all txns after `zxid` to a {@link KeptSet}, durably. The caller must call {@link #load} next.
     ///
     /// @throws MissingZxidException if `zxid` is not in the history; nothing has changed, and the log remains
     ///     usable
@@ -473,7 +475,8 @@ public final class DataDirectory implements Closeable {
     }
 
     List<SmallFile> smallFiles() {
-        return Stream.of(epochs.files(), rejoinFiles.files(), List.of(startTimes.file(), peerTxnLimits.file(), forkFile))
+        return Stream.of(
+                        epochs.files(), rejoinFiles.files(), List.of(startTimes.file(), peerTxnLimits.file(), forkFile))
                 .flatMap(List::stream)
                 .toList();
     }

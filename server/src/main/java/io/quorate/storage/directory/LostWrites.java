@@ -16,6 +16,7 @@ public final class LostWrites {
 
     static final String NOTE = "lostWrites";
 
+    private final DataDirectory owner;
     private final Disk disk;
     private final Path directory;
     private volatile @Nullable String keptFiles;
@@ -23,15 +24,31 @@ public final class LostWrites {
     /// The snapshot whose installation must keep the old files. For the storage thread only.
     private @Nullable Zxid keptBy;
 
-    LostWrites(Disk disk, Path directory) {
+    LostWrites(DataDirectory owner, Disk disk, Path directory) {
+        this.owner = owner;
         this.disk = disk;
         this.directory = directory;
     }
 
     /// Writes the note durably, and makes the installation of the snapshot at `snapshot` keep the old files.
     public void keep(Zxid committed, Zxid snapshot) {
-        writeNote(SnapshotInstallation.keptPrefix(snapshot), committed);
+        try {
+            KeptSet set = KeptSet.forInstallation(owner, KeptSet.Kind.REPLACED, snapshot);
+            writeNote((hasOtherNote(set, committed) ? set.next() : set).prefix(), committed);
+        } catch (IOException failure) {
+            throw new StorageFailure(StorageFailure.Kind.DIRECTORY, "cannot read " + directory, failure);
+        }
         keptBy = snapshot;
+    }
+
+    private boolean hasOtherNote(KeptSet set, Zxid committed) throws IOException {
+        String expected = textOf(committed);
+        String found = new ChecksummedFile(disk, directory, set.prefix() + NOTE).readText(expected.length());
+        return found != null && !found.equals(expected);
+    }
+
+    private static String textOf(Zxid committed) {
+        return "committed " + committed + "\n";
     }
 
     /// Writes the note durably for the damaged files that are set aside next. The server then never deletes them.
@@ -44,7 +61,7 @@ public final class LostWrites {
     }
 
     private synchronized void writeNote(String prefix, Zxid committed) {
-        new ChecksummedFile(disk, directory, prefix + NOTE).write("committed " + committed + "\n");
+        new ChecksummedFile(disk, directory, prefix + NOTE).write(textOf(committed));
         keptFiles = directory.resolve(prefix) + "*";
         LOG.error(
                 "The ensemble has lost committed writes: the leader's history lacks this server's txn {}. Other servers"

@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -168,6 +170,18 @@ public record Maintenance(DataDirectory data) {
     public long deleteSetAside() throws IOException {
         int rewrites = data.historyRewrites();
         return data.isWhole() ? deleteUnlessRewritten(rewrites, SetAside.deletableFiles(data)) : 0;
+    }
+
+    /// Deletes sets of `previous-*` and `truncated-*`, oldest first, while their directory is short of
+    /// space. Any thread.
+    ///
+    /// @return the size of the deleted files
+    public long deleteKeptWhile(Predicate<Path> isShort) throws IOException {
+        AtomicLong bytes = new AtomicLong();
+        KeptSetLimits limits = new KeptSetLimits(data, data.disk());
+        return data.unlessRewritten(data.historyRewrites(), () -> bytes.set(limits.deleteWhile(isShort)))
+                ? bytes.get()
+                : 0;
     }
 
     private long deleteUnlessRewritten(int rewrites, List<Path> files) throws IOException {

@@ -2,14 +2,15 @@ package io.quorate.storage.directory;
 
 import io.quorate.model.Zxid;
 import io.quorate.protocol.MalformedException;
+import io.quorate.protocol.snapshot.SnapshotSink;
 import io.quorate.protocol.snapshot.SnapshotSource;
+import io.quorate.protocol.snapshot.ZnodeImage;
 import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.log.LogReader;
 import io.quorate.storage.snapshot.SnapshotFile;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,27 +27,32 @@ import org.slf4j.LoggerFactory;
 /// 2. remove the txns after Z from the log, newest first, as a truncation does;
 /// 3. create the marker `unfinished-installation.Z`;
 /// 4. rename the snapshot to `snapshot.Z`. Once that is the newest snapshot, it is the server's state;
-/// 5. delete all log files and the other snapshots, and then the marker. The next start repeats this step.
+/// 5. remove all log files and the other snapshots, and then delete the marker. The next start repeats this step.
 ///
-/// A state that an operator replaces was committed and may be needed again, so it is kept: the marker is
-/// `unfinished-replacement.Z`, and the old files get the prefix `replaced-Z-` instead of being deleted.
+/// All that is removed goes to a {@link KeptSet}. If the old state is known to have been committed, as
+/// when an operator replaces it, the set is `replaced-Z-*` and the marker is
+/// `unfinished-replacement.Z`.
 public final class SnapshotInstallation {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotInstallation.class);
 
     private static final String UNFINISHED = DataDirectory.UNFINISHED_PREFIX + "installation";
     private static final String REPLACED = "replaced-";
+    private static final List<String> INITIAL_PATHS =
+            List.of("", "/zookeeper", "/zookeeper/config", "/zookeeper/quota");
 
     /// What happens to the old files.
     enum OldFiles {
-        DELETED("installation.", "installing-"),
-        KEPT("replacement.", "replacing-");
+        PREVIOUS(KeptSet.Kind.PREVIOUS, "installation.", "installing-"),
+        REPLACED(KeptSet.Kind.REPLACED, "replacement.", "replacing-");
 
+        private final KeptSet.Kind kind;
         private final String markerPrefix;
 
         /// Releases up to 0.3.0 give the new snapshot this prefix while they remove the old files.
         private final String earlierPrefix;
 
-        OldFiles(String marker, String earlier) {
+        OldFiles(KeptSet.Kind kind, String marker, String earlier) {
+            this.kind = kind;
             markerPrefix = DataDirectory.UNFINISHED_PREFIX + marker;
             earlierPrefix = earlier + SnapshotFile.PREFIX;
         }
@@ -58,11 +64,17 @@ public final class SnapshotInstallation {
     private final OldFiles oldFiles;
     private final SnapshotFile snapshot;
     private final Path marker;
+    private final KeptSetWriter kept;
 
     /// @param like has the zxid and the compression of the new snapshot
-    SnapshotInstallation(DataDirectory data, SnapshotFile like, OldFiles oldFiles) {
+    SnapshotInstallation(DataDirectory data, SnapshotFile like, OldFiles oldFiles) throws IOException {
+        this(data, like, oldFiles, KeptSet.forInstallation(data, oldFiles.kind, like.zxid()));
+    }
+
+    private SnapshotInstallation(DataDirectory data, SnapshotFile like, OldFiles oldFiles, KeptSet set) {
         this.data = data;
         this.oldFiles = oldFiles;
+        kept = new KeptSetWriter(data, set);
         disk = data.rewriteDisk();
         directory = data.snapshotDirectory();
         snapshot = SnapshotFile.named(directory, like.zxid(), like.compression());
@@ -72,7 +84,7 @@ public final class SnapshotInstallation {
 
     /// Whether `name` is a snapshot whose installation an earlier release has not completed.
     public static boolean isInProgress(String name) {
-        return name.startsWith(OldFiles.DELETED.earlierPrefix) || name.startsWith(OldFiles.KEPT.earlierPrefix);
+        return name.startsWith(OldFiles.PREVIOUS.earlierPrefix) || name.startsWith(OldFiles.REPLACED.earlierPrefix);
     }
 
     /// Whether `name` is an old file that was kept when an operator replaced the state.
@@ -85,7 +97,11 @@ public final class SnapshotInstallation {
     /// @return the file for {@link #install}
     Path write(SnapshotSource source) throws IOException {
         SnapshotFile written = new SnapshotFile(snapshot.zxid(), directory.resolve(UNFINISHED), snapshot.compression());
-        SnapshotFile.write(disk, written.path(), source, data.settings().snapshots());
+        new KeptSetLimits(data)
+                .writeMakingRoom(
+                        directory,
+                        () -> SnapshotFile.write(
+                                disk, written.path(), source, data.settings().snapshots()));
         checkReadable(data, written);
         return written.path();
     }
@@ -94,9 +110,9 @@ public final class SnapshotInstallation {
     void install(Path written) throws IOException {
         data.historyEnd().clear();
         removeTxnsAfterSnapshot();
-        // Another history may have a snapshot of the same name. If that is already kept, this is a second attempt.
-        if (oldFiles == OldFiles.KEPT && disk.exists(snapshot.path()) && !disk.exists(keptName(snapshot.path()))) {
-            keepCopyOf(snapshot.path());
+        // Another history may have a snapshot of the same name. A rename could leave no snapshot after a crash.
+        if (disk.exists(snapshot.path()) && isWorthKeeping(snapshot.path())) {
+            kept.copy(snapshot.path());
         }
         disk.create(marker).close();
         disk.syncDirectory(directory);
@@ -114,14 +130,19 @@ public final class SnapshotInstallation {
                     checkReadable(data, earlier);
                     // The rename to this name may not be durable yet.
                     data.disk().syncDirectory(directory);
-                    new SnapshotInstallation(data, earlier, oldFiles).install(earlier.path());
+                    interrupted(data, earlier, oldFiles).install(earlier.path());
                 }
                 SnapshotFile marker = SnapshotFile.of(directory, oldFiles.markerPrefix, name);
                 if (marker != null && data.disk().exists(marker.path())) {
-                    new SnapshotInstallation(data, marker, oldFiles).resume();
+                    interrupted(data, marker, oldFiles).resume();
                 }
             }
         }
+    }
+
+    private static SnapshotInstallation interrupted(DataDirectory data, SnapshotFile like, OldFiles oldFiles)
+            throws IOException {
+        return new SnapshotInstallation(data, like, oldFiles, KeptSet.latestOrNew(data, oldFiles.kind, like.zxid()));
     }
 
     /// The marker alone proves nothing: ZooKeeper may have continued on these files since the crash.
@@ -144,8 +165,8 @@ public final class SnapshotInstallation {
             if (!hasTxnsAfterSnapshot(log)) {
                 return;
             }
-            if (oldFiles == OldFiles.DELETED && log.first().isAtMost(snapshot.zxid())) {
-                new Truncation(data, snapshot.zxid()).truncateFile(log);
+            if (oldFiles == OldFiles.PREVIOUS && log.first().isAtMost(snapshot.zxid())) {
+                new Truncation(data, snapshot.zxid()).truncateFile(log, kept);
                 return;
             }
             remove(log.path());
@@ -191,44 +212,50 @@ public final class SnapshotInstallation {
         disk.syncDirectory(data.logDirectory());
         disk.delete(marker);
         disk.syncDirectory(directory);
-        if (oldFiles == OldFiles.KEPT) {
-            LOG.info("The previous files are kept; their names begin with {}", keptPrefix(snapshot.zxid()));
-        }
+        kept.finish();
         LOG.info("Installed the snapshot at {}, replacing all older state", snapshot.zxid());
     }
 
     private void remove(Path old) throws IOException {
+        if (isWorthKeeping(old)) {
+            kept.move(old);
+        } else {
+            disk.delete(old);
+        }
+    }
+
+    /// False only for the empty snapshot of a directory that has never had a txn.
+    private boolean isWorthKeeping(Path old) throws IOException {
+        SnapshotFile first = SnapshotFile.of(directory, SnapshotFile.PREFIX, String.valueOf(old.getFileName()));
+        return oldFiles == OldFiles.REPLACED
+                || first == null
+                || !first.zxid().equals(Zxid.ZERO)
+                || !LogFile.in(disk, data.logDirectory()).isEmpty()
+                || !KeptSet.in(data).isEmpty()
+                || mayHaveWrites(first);
+    }
+
+    /// An operator can give any snapshot the name `snapshot.0`.
+    private boolean mayHaveWrites(SnapshotFile first) {
+        var sink = new SnapshotSink() {
+            boolean hasWrites;
+
+            @Override
+            public void znode(ZnodeImage znode) {
+                hasWrites |= !INITIAL_PATHS.contains(znode.path());
+            }
+        };
         try {
-            switch (oldFiles) {
-                case DELETED -> disk.delete(old);
-                case KEPT -> disk.rename(old, keptName(old));
-            }
-        } catch (NoSuchFileException ignored) {
-            // An external purge has already deleted the file.
+            first.read(disk, data.settings().maxRecordBytes(), sink);
+            return sink.hasWrites;
+        } catch (MalformedException | IOException unknown) {
+            return true;
         }
     }
 
-    /// A rename could leave the directory without a snapshot after a crash.
-    private void keepCopyOf(Path old) throws IOException {
-        Path unfinished = directory.resolve(UNFINISHED + "-copy");
-        try (InputStream in = disk.read(old, 0);
-                Disk.Output out = disk.create(unfinished)) {
-            byte[] buffer = new byte[1 << 16];
-            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-                out.write(buffer, 0, count);
-            }
-            out.sync();
-        }
-        disk.rename(unfinished, keptName(old));
-    }
-
-    private Path keptName(Path old) {
-        return old.resolveSibling(keptPrefix(snapshot.zxid()) + old.getFileName());
-    }
-
-    /// The beginning of the names under which the snapshot at `zxid` keeps the old files.
+    /// The beginning of the names under which the first replacement at `zxid` keeps the old files.
     public static String keptPrefix(Zxid zxid) {
-        return REPLACED + Long.toHexString(zxid.value()) + "-";
+        return new KeptSet(KeptSet.Kind.REPLACED, 1, zxid).prefix();
     }
 
     private static void checkReadable(DataDirectory data, SnapshotFile installing) {

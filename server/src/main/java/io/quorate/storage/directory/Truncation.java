@@ -15,11 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Truncates the history after one txn. Newer snapshots are deleted too, as they contain truncated txns.
+/// Truncates the history after one txn. Newer snapshots are removed too, as they contain truncated
+/// txns. All that is removed goes to a {@link KeptSet}.
 ///
 /// A crash at any step leaves a prefix of the old history. The order is: snapshots, newest first; log files,
 /// newest first; the end of the file that holds the txn. Each step is durable before the next.
 final class Truncation {
+    private final DataDirectory data;
     private final Disk disk;
     private final Path snapshotDirectory;
     private final Path logDirectory;
@@ -27,6 +29,7 @@ final class Truncation {
     private final Zxid zxid;
 
     Truncation(DataDirectory data, Zxid zxid) {
+        this.data = data;
         this.disk = data.rewriteDisk();
         this.snapshotDirectory = data.snapshotDirectory();
         this.logDirectory = data.logDirectory();
@@ -82,28 +85,52 @@ final class Truncation {
                 lastKeptFile = file;
             }
         }
+        KeptSetWriter kept = new KeptSetWriter(data, KeptSet.forTruncation(data, zxid));
         for (Path file : toDelete) {
-            disk.delete(file);
+            kept.move(file);
             disk.syncDirectoryOf(file);
         }
         if (lastKeptFile != null) {
-            truncateFile(lastKeptFile);
+            truncateFile(lastKeptFile, kept);
         }
+        kept.finish();
     }
 
-    /// Removes the txns after the zxid from `file`, durably.
-    void truncateFile(LogFile file) throws IOException {
+    /// Moves the txns after the zxid from `file` to a log file of their own in `kept`, durably.
+    void truncateFile(LogFile file, KeptSetWriter kept) throws IOException {
         long end;
         try (LogReader reader = LogReader.open(disk, file, settings.maxRecordBytes())) {
             end = reader.validBytes();
-            for (Entry entry = reader.next(); entry != null && entry.zxid().isAtMost(zxid); entry = reader.next()) {
+            Zxid last = reader.previous();
+            Entry entry = reader.next();
+            for (; entry != null && entry.zxid().isAtMost(zxid); entry = reader.next()) {
                 end = entry.endOffset();
+                last = entry.zxid();
+            }
+            if (entry != null) {
+                Path tail = LogFile.named(logDirectory, entry.zxid()).path();
+                kept.copy(file.path(), end, endOfRecords(reader), LogFile.headerAfter(last), tail);
             }
         }
         try (Disk.Output output = disk.open(file.path(), end)) {
             output.truncateTo(end);
             output.sync();
         }
+    }
+
+    /// The preallocated space after the records is not worth a copy.
+    private static long endOfRecords(LogReader reader) throws IOException {
+        try {
+            while (reader.next() != null) {
+                // Only the offset matters.
+            }
+        } catch (IOException failure) {
+            // A snapshot must be able to replace a log on a bad sector.
+            if (!Diagnosis.isReadError(failure)) {
+                throw failure;
+            }
+        }
+        return reader.validBytes();
     }
 
     private final class ZxidSearch implements LogReplayer.Visitor {

@@ -12,6 +12,7 @@ import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.EpochFiles;
 import io.quorate.storage.directory.HistoryEnd;
+import io.quorate.storage.directory.KeptSet;
 import io.quorate.storage.directory.LogLocation;
 import io.quorate.storage.directory.NumberFile;
 import io.quorate.storage.directory.PeerTxnLimitsFile;
@@ -212,6 +213,7 @@ public record Inspection(Disk disk, int maxRecordBytes) {
                 || name.startsWith(DataDirectory.UNFINISHED_PREFIX)
                 || SnapshotInstallation.isInProgress(name)
                 || SnapshotInstallation.isReplaced(name)
+                || KeptSet.of(name) != null
                 || SetAside.isSetAside(name)
                 || List.of(
                                 EpochFiles.ACCEPTED,

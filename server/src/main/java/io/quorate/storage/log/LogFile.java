@@ -73,6 +73,11 @@ public record LogFile(Zxid first, Path path) {
         return index;
     }
 
+    /// The header of a file whose first txn follows `previous`.
+    public static byte[] headerAfter(Zxid previous) {
+        return header(VERSION, previous);
+    }
+
     static byte[] header(int version, Zxid previous) {
         return ByteBuffer.allocate(HEADER_BYTES)
                 .putInt(MAGIC)

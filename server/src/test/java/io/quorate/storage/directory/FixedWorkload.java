@@ -180,9 +180,11 @@ final class FixedWorkload {
 
     private void checkNames(String situation, AllowedHistory found) {
         for (String name : names(dataDir)) {
-            assertThat(name).as(situation).matches("(replaced-\\w+-)?snapshot\\.[0-9a-f]+|(accepted|current)Epoch");
+            assertThat(name)
+                    .as(situation)
+                    .matches(KeptSetsTest.ANY_PREFIX + "snapshot\\.[0-9a-f]+|(accepted|current)Epoch");
         }
-        assertThat(names(logDir)).as(situation).allMatch(name -> name.matches("(replaced-\\w+-)?log\\.\\w+"));
+        assertThat(names(logDir)).as(situation).allMatch(name -> name.matches(KeptSetsTest.ANY_PREFIX + "log\\.\\w+"));
         if (found.txns.contains(OTHER_HISTORYS_FIRST_TXN)) {
             // No file of the history that the leader's snapshot replaced is left.
             assertThat(names(logDir)).as(situation).noneMatch(name -> name.matches("log\\.[12].*"));

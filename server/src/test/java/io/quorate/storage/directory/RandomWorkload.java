@@ -148,7 +148,8 @@ final class RandomWorkload {
         for (String file : disk.list(DATA.resolve("version-2"))) {
             assertThat(file)
                     .as(situation)
-                    .matches("(replaced-[0-9a-f]+-)?snapshot\\.[0-9a-f]+(\\.gz|\\.snappy)?|(accepted|current)Epoch");
+                    .matches(
+                            KeptSetsTest.ANY_PREFIX + "snapshot\\.[0-9a-f]+(\\.gz|\\.snappy)?|(accepted|current)Epoch");
         }
     }
 

@@ -228,6 +228,11 @@ public final class FaultyDisk implements Disk {
     }
 
     @Override
+    public long freeBytes(Path directory) {
+        return capacityBytes == Long.MAX_VALUE ? Long.MAX_VALUE : Math.max(0, capacityBytes - tree.bytesUsed());
+    }
+
+    @Override
     public InputStream read(Path path, long offset) throws IOException {
         beginRead(DiskOperation.READ, path);
         StoredFile file = tree.file(path);
@@ -345,7 +350,7 @@ public final class FaultyDisk implements Disk {
     }
 
     /// How much `file` may grow. A deleted file uses no capacity.
-    private long freeBytes(StoredFile file) {
+    private long growthLimit(StoredFile file) {
         boolean isLimited = capacityBytes < Long.MAX_VALUE && tree.isLinked(file);
         return isLimited ? Math.max(0, capacityBytes - tree.bytesUsed()) : Long.MAX_VALUE;
     }
@@ -370,7 +375,7 @@ public final class FaultyDisk implements Disk {
         public void write(byte[] bytes, int offset, int length) throws IOException {
             begin(DiskOperation.WRITE, path);
             int growth = Math.max(0, position + length - file.size());
-            int missing = (int) Math.max(0, growth - freeBytes(file));
+            int missing = (int) Math.max(0, growth - growthLimit(file));
             boolean killed = operations >= killedAt;
             int written = killed ? killRandom.nextInt(length - missing + 1) : length - missing;
             file.write(position, bytes, offset, written);
@@ -390,7 +395,7 @@ public final class FaultyDisk implements Disk {
         public void extendTo(long sizeBytes) throws IOException {
             if (sizeBytes > file.size()) {
                 operate(DiskOperation.RESIZE, path, () -> {
-                    if (sizeBytes - file.size() > freeBytes(file)) {
+                    if (sizeBytes - file.size() > growthLimit(file)) {
                         throw full();
                     }
                     file.resize((int) sizeBytes);

@@ -85,7 +85,7 @@ final class HealingTest {
     }
 
     private long birthAt(long server) {
-        return ensemble.server(server).disk.roster.birthMillis();
+        return ensemble.server(server).disk.roster.historyId();
     }
 
     private void joinAfterAFailedAttempt() {
@@ -375,7 +375,7 @@ final class HealingTest {
         TestDisk foreign = ensemble.server(1).disk;
         foreign.recoverIn(RECOVERED_EPOCH);
         foreign.progress = Progress.NONE;
-        Set<ServerId> all = ensemble.server(2).disk.roster.formerMembers();
+        Set<ServerId> all = ensemble.server(2).disk.roster.enrolledVoters();
         foreign.roster = new Roster(RECOVERED_EPOCH, all, Map.of(), birthAt(2) + 1, 0, 0);
         write(3, "/later");
         ensemble.start(1);

@@ -31,6 +31,6 @@ final class RosterTest {
         ensemble.pass(1000);
 
         assertThat(ensemble.server(1).disk.roster.recoveredEpoch()).isEqualTo(1);
-        assertThat(ensemble.server(2).disk.roster.formerMembers()).contains(new ServerId(1));
+        assertThat(ensemble.server(2).disk.roster.enrolledVoters()).contains(new ServerId(1));
     }
 }

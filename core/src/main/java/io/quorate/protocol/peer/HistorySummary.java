@@ -26,17 +26,22 @@ public record HistorySummary(
 
     /// Tells histories apart. Their epochs and zxids repeat, and cannot do that.
     ///
-    /// @param id when the history's first leader was elected, since 1970; 0 if unknown, as with ZooKeeper's files
+    /// @param historyId when the history's first leader was elected, since 1970; 0 if unknown, as with ZooKeeper
     /// @param oldestMillis when its oldest top-level znode was created; `Long.MAX_VALUE` if there is none
-    public record Origin(long id, long oldestMillis) {
+    public record Origin(long historyId, long oldestMillis) {
 
         public boolean isForeignTo(Origin other) {
-            return (id != 0 && other.id != 0 && id != other.id) || predates(other) || other.predates(this);
+            return (historyId != 0 && other.historyId != 0 && historyId != other.historyId)
+                    || predates(other)
+                    || other.predates(this);
         }
 
         /// A history into which older znodes were restored proves nothing.
         private boolean predates(Origin other) {
-            return id == 0 && other.id != 0 && oldestMillis < other.id && other.oldestMillis >= other.id;
+            return historyId == 0
+                    && other.historyId != 0
+                    && oldestMillis < other.historyId
+                    && other.oldestMillis >= other.historyId;
         }
     }
 
@@ -50,11 +55,14 @@ public record HistorySummary(
 
     /// Whether a server must stop serving this history, because a voter has `other`.
     public boolean yieldsTo(HistorySummary other) {
-        return provisional && other.written && isForeignTo(other) && (!written || other.origin.id < origin.id);
+        return provisional
+                && other.written
+                && isForeignTo(other)
+                && (!written || other.origin.historyId < origin.historyId);
     }
 
     void write(JuteWriter out) {
-        out.writeLong(origin.id);
+        out.writeLong(origin.historyId);
         out.writeLong(origin.oldestMillis);
         out.writeLong(epoch);
         out.writeLong(last.value());

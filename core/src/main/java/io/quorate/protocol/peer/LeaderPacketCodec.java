@@ -124,7 +124,7 @@ final class LeaderPacketCodec {
         PeerCapabilities leader = fields.capabilities();
         boolean longCounters =
                 hasMore && leader.mayRunZooKeeper() && protocolVersion >= PeerCodec.LONG_COUNTERS_VERSION;
-        long historyId = longCounters ? 0 : fields.report().birthMillis();
+        long historyId = longCounters ? 0 : fields.report().historyId();
         return new PeerMessage.LeaderInfo(newEpoch, protocolVersion, longCounters, leader, historyId);
     }
 

@@ -11,16 +11,16 @@ import org.jspecify.annotations.Nullable;
 /// {@link TaggedFields fields} of their own, and the others are encoded as:
 ///
 /// ```
-/// boolean rejoining, long recoveredEpoch, long birthMillis, long memoryLimitBytes, long lastBackupMillis,
-/// int count, { long formerMember }...
+/// boolean rejoining, long recoveredEpoch, long historyId, long memoryLimitBytes, long lastBackupMillis,
+/// int count, { long enrolledVoter }...
 /// ```
 ///
 /// @param rejoining whether the sender may lack txns that it has acknowledged, and must not count for a quorum
 /// @param recoveredEpoch the epoch with which the latest recovery began; 0 if the sender knows of none
-/// @param birthMillis when the first leader of the sender's history was elected, since 1970; 0 if unknown
+/// @param historyId when the first leader of the sender's history was elected, since 1970; 0 if unknown
 /// @param memoryLimitBytes the largest tree that the sender can hold; 0 for no limit
 /// @param lastBackupMillis when the latest backup that the sender knows of was taken, since 1970; 0 for none
-/// @param formerMembers the voters that are known to have had a leader's history since that recovery
+/// @param enrolledVoters the voters that are known to have had a leader's history since that recovery
 /// @param outdated whether the sender is rejoining with an older copy of its files, so that it may have accepted a
 ///     higher epoch than they show
 /// @param progress null if the sender does not track it
@@ -28,33 +28,33 @@ import org.jspecify.annotations.Nullable;
 public record PeerReport(
         boolean rejoining,
         long recoveredEpoch,
-        long birthMillis,
+        long historyId,
         long memoryLimitBytes,
         long lastBackupMillis,
-        List<ServerId> formerMembers,
+        List<ServerId> enrolledVoters,
         boolean outdated,
         @Nullable Progress progress,
         @Nullable HistorySummary history) {
     public static final PeerReport NONE = new PeerReport(false, 0, 0, 0, 0, List.of());
 
     public PeerReport {
-        formerMembers = List.copyOf(formerMembers);
+        enrolledVoters = List.copyOf(enrolledVoters);
     }
 
     public PeerReport(
             boolean rejoining,
             long recoveredEpoch,
-            long birthMillis,
+            long historyId,
             long memoryLimitBytes,
             long lastBackupMillis,
-            List<ServerId> formerMembers) {
+            List<ServerId> enrolledVoters) {
         this(
                 rejoining,
                 recoveredEpoch,
-                birthMillis,
+                historyId,
                 memoryLimitBytes,
                 lastBackupMillis,
-                formerMembers,
+                enrolledVoters,
                 false,
                 null,
                 null);
@@ -64,10 +64,10 @@ public record PeerReport(
         return new PeerReport(
                 rejoining,
                 recoveredEpoch,
-                birthMillis,
+                historyId,
                 memoryLimitBytes,
                 lastBackupMillis,
-                formerMembers,
+                enrolledVoters,
                 isOutdated,
                 known,
                 own);
@@ -76,11 +76,11 @@ public record PeerReport(
     void write(JuteWriter out) {
         out.writeBoolean(rejoining);
         out.writeLong(recoveredEpoch);
-        out.writeLong(birthMillis);
+        out.writeLong(historyId);
         out.writeLong(memoryLimitBytes);
         out.writeLong(lastBackupMillis);
-        out.writeInt(formerMembers.size());
-        formerMembers.forEach(server -> out.writeLong(server.value()));
+        out.writeInt(enrolledVoters.size());
+        enrolledVoters.forEach(server -> out.writeLong(server.value()));
     }
 
     static PeerReport read(JuteReader in) {
@@ -90,11 +90,10 @@ public record PeerReport(
             throw new MalformedException(
                     "recovery in epoch " + recoveredEpoch + "; expected 0 to " + Integer.MAX_VALUE);
         }
-        long birthMillis = in.readLong();
+        long historyId = in.readLong();
         long memoryLimitBytes = Math.max(0, in.readLong());
         long lastBackupMillis = in.readLong();
-        List<ServerId> formerMembers = in.readVector(Long.BYTES, id -> new ServerId(id.readLong()));
-        return new PeerReport(
-                rejoining, recoveredEpoch, birthMillis, memoryLimitBytes, lastBackupMillis, formerMembers);
+        List<ServerId> enrolledVoters = in.readVector(Long.BYTES, id -> new ServerId(id.readLong()));
+        return new PeerReport(rejoining, recoveredEpoch, historyId, memoryLimitBytes, lastBackupMillis, enrolledVoters);
     }
 }

@@ -207,7 +207,7 @@ public final class ServerContext {
         if (!hasFullVote()) {
             skipLiveSessionIds();
         }
-        standing.onSynchronized();
+        standing.joining().onSynchronized();
         leaderTimeout.onSynchronized();
     }
 

@@ -148,7 +148,7 @@ public final class Replica {
 
     private void finishStep(Role next) {
         transitionTo(next);
-        if (context.standing().checkRollCall()) {
+        if (context.standing().holdRollCall()) {
             transitionTo(Looking.withoutVote(context, pipeline));
         }
         context.disk().check();

@@ -18,8 +18,9 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// What the servers tell each other in their {@link PeerReport}s: the latest recovery, the former members, who is
-/// rejoining, and the memory limits. Each server passes on the first two, so that one survivor is enough to know them.
+/// What the servers tell each other in their {@link PeerReport}s: the latest recovery, the enrolled voters, the
+/// rejoining servers, and the memory limits. A voter is *enrolled* once it has had a leader's history. Each server
+/// passes on the recovery and the enrolled voters, so that one survivor is enough to know them.
 public final class PeerReports {
     /// Bounds the memory for non-members, because any peer can claim any server id.
     private static final int MAX_NON_MEMBERS = 100;
@@ -34,9 +35,9 @@ public final class PeerReports {
     private final GuardSettings guards;
     private final Membership membership;
     private final Outbox outbox;
-    private final Set<ServerId> former = new TreeSet<>();
-    /// The former members in each member's last report, including those that were no voters here at that time.
-    private final Map<ServerId, List<ServerId>> reportedFormer = new TreeMap<>();
+    private final Set<ServerId> enrolled = new TreeSet<>();
+    /// The enrolled voters in each member's last report, including those that were no voters here at that time.
+    private final Map<ServerId, List<ServerId>> reportedEnrolled = new TreeMap<>();
 
     /// The other servers whose last report said that they are rejoining.
     private final Set<ServerId> rejoining = new TreeSet<>();
@@ -50,7 +51,7 @@ public final class PeerReports {
     private long joinedMillis;
     private Roster saved;
 
-    /// The configurations for which this server has last listed itself as a former member, if it votes in them.
+    /// The configurations for which this server has last listed itself as an enrolled voter, if it votes in them.
     private @Nullable Configurations enrolledIn;
 
     public PeerReports(Settings settings, Recovered recovered, Membership membership, Outbox outbox) {
@@ -64,13 +65,13 @@ public final class PeerReports {
         boolean fitsHistory = !recovered.mayVote() || recovered.currentEpoch() >= Math.max(1, saved.recoveredEpoch());
         if (fitsHistory && guards.healsFromPeers()) {
             recoveredEpoch = saved.recoveredEpoch();
-            historyId = saved.birthMillis();
+            historyId = saved.historyId();
             joinedMillis = saved.joinedMillis();
-            former.addAll(saved.formerMembers());
+            enrolled.addAll(saved.enrolledVoters());
         }
     }
 
-    /// Records the report of another server. Call {@link #save} afterwards.
+    /// Records the report of another server.
     public void onReport(ServerId from, PeerReport report, long nowMillis) {
         boolean isMember = membership.configurations().member(from) != null;
         if (from.equals(self)) {
@@ -97,24 +98,24 @@ public final class PeerReports {
             recoveredEpoch = report.recoveredEpoch();
             // If this server already has the recovered history, it must list itself again.
             enrollLater();
-            former.clear();
-            reportedFormer.clear();
+            enrolled.clear();
+            reportedEnrolled.clear();
         }
         if (report.recoveredEpoch() == recoveredEpoch) {
-            reportedFormer.put(from, report.formerMembers());
-            addFormerReportedBy(from);
+            reportedEnrolled.put(from, report.enrolledVoters());
+            addEnrolledReportedBy(from);
         }
     }
 
-    /// Lists this server, which has the history of `leader`, as a former member.
+    /// Lists this server, which has the history of `leader`, as an enrolled voter.
     public void enroll(@Nullable ServerId leader) {
         enrolledIn = membership.configurations();
         if (enrolledIn.voterIds().size() > 1) {
-            addFormer(self);
+            addEnrolled(self);
         }
         // The leader's report may have come before its configuration. Only voters are sent each change of it.
         if (leader != null && enrolledIn.isVoter(self)) {
-            addFormerReportedBy(leader);
+            addEnrolledReportedBy(leader);
         }
     }
 
@@ -124,29 +125,29 @@ public final class PeerReports {
     }
 
     @SuppressWarnings("ReferenceEquality") // configurations are immutable, and are replaced when they change
-    public boolean isEnrolled() {
+    public boolean isEnrollmentCurrent() {
         return enrolledIn == membership.configurations();
     }
 
-    /// Adds the former members in the last report of `member`, as far as they are voters now.
-    private void addFormerReportedBy(ServerId member) {
-        reportedFormer.getOrDefault(member, List.of()).forEach(this::addFormer);
+    /// Adds the enrolled voters in the last report of `member`, as far as they are voters now.
+    private void addEnrolledReportedBy(ServerId member) {
+        reportedEnrolled.getOrDefault(member, List.of()).forEach(this::addEnrolled);
     }
 
-    private void addFormer(ServerId server) {
+    private void addEnrolled(ServerId server) {
         if (guards.healsFromPeers() && membership.configurations().isVoter(server)) {
-            former.add(server);
+            enrolled.add(server);
         }
     }
 
     /// Persists the roster if it has changed.
     public void save() {
-        former.removeIf(server -> membership.configurations().member(server) == null);
+        enrolled.removeIf(server -> membership.configurations().member(server) == null);
         if (!publishedLimits.equals(memoryLimits)) {
             publishedLimits = Map.copyOf(memoryLimits);
         }
         Map<ServerId, Long> ownLimit = ownLimitBytes == 0 ? Map.of() : Map.of(self, ownLimitBytes);
-        Roster roster = new Roster(recoveredEpoch, former, ownLimit, historyId, lastBackupMillis, joinedMillis);
+        Roster roster = new Roster(recoveredEpoch, enrolled, ownLimit, historyId, lastBackupMillis, joinedMillis);
         if (!roster.equals(saved)) {
             saved = roster;
             outbox.emit(new Effect.SaveRoster(roster));
@@ -198,8 +199,8 @@ public final class PeerReports {
     public void forgetHistory(long epoch) {
         if (recoveredEpoch <= epoch) {
             recoveredEpoch = 0;
-            former.clear();
-            reportedFormer.clear();
+            enrolled.clear();
+            reportedEnrolled.clear();
         }
     }
 
@@ -211,7 +212,7 @@ public final class PeerReports {
                 // A leader of release 0.3.0 would apply an observer's limit.
                 membership.isObserver() ? 0 : ownLimitBytes,
                 lastBackupMillis,
-                List.copyOf(former));
+                List.copyOf(enrolled));
     }
 
     /// The epoch with which the latest recovery began; 0 if none is known.
@@ -219,8 +220,8 @@ public final class PeerReports {
         return recoveredEpoch;
     }
 
-    public boolean isFormer(ServerId server) {
-        return former.contains(server);
+    public boolean isEnrolled(ServerId server) {
+        return enrolled.contains(server);
     }
 
     public Rejoining rejoining(Rejoin own, boolean abstains, boolean hasLeader) {

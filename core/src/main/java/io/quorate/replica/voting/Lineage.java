@@ -11,6 +11,7 @@ import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
+import io.quorate.replica.Settings;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.PeerReports;
@@ -42,6 +43,8 @@ public final class Lineage {
     private final Membership membership;
     private final PeerReports reports;
     private final Marks marks;
+    private final VotingRight right;
+    private final boolean comparesHistories;
     private final ReplicaClock clock;
 
     /// The last notification of each other member.
@@ -53,15 +56,18 @@ public final class Lineage {
     private long leadersId;
 
     Lineage(
-            ServerId self,
+            Settings settings,
             Recovered.ReadablePart readable,
             History history,
             Membership membership,
             PeerReports reports,
             Marks marks,
+            VotingRight right,
             ReplicaClock clock) {
         this.marks = marks;
-        this.self = self;
+        this.right = right;
+        self = settings.self();
+        comparesHistories = settings.guards().healsFromPeers() && !settings.standalone();
         this.readable = readable;
         this.history = history;
         this.membership = membership;
@@ -90,17 +96,18 @@ public final class Lineage {
         return Objects.requireNonNull(tree.find("/"));
     }
 
-    HistorySummary summary(VotingState state) {
+    HistorySummary summary() {
+        VotingState state = right.state();
         boolean isDamaged = state.reason() == Rejoin.DAMAGED;
         // A first leader may fail before a quorum follows it, and the next one chooses another id.
         boolean isFinal = hasTxns()
                 || marks.wasStandalone()
-                || (reports.isFormer(self) && (history.currentEpoch() > 0 || isDamaged))
+                || (reports.isEnrolled(self) && (history.currentEpoch() > 0 || isDamaged))
                 || (isDamaged && readable.last().isAfter(Zxid.ZERO));
         Origin origin = originOf(isFinal ? reports.historyId() : 0, history.tree());
         if (isDamaged) {
             return new HistorySummary(
-                    new Origin(origin.id(), readable.oldestMillis()),
+                    new Origin(origin.historyId(), readable.oldestMillis()),
                     readable.last().epoch(),
                     readable.last(),
                     marks.committed(),
@@ -111,7 +118,7 @@ public final class Lineage {
         }
         Stat root = rootOf(history.tree()).stat();
         boolean isWritten = root.pzxid() > 0 || root.mzxid() > 0 || root.numChildren() > 1;
-        boolean isYoung = Math.abs(clock.wallMillis() - origin.id()) < PROVISIONAL_MILLIS
+        boolean isYoung = Math.abs(clock.wallMillis() - origin.historyId()) < PROVISIONAL_MILLIS
                 && !state.equals(new VotingState.Voting(true));
         return new HistorySummary(
                 origin,
@@ -140,15 +147,15 @@ public final class Lineage {
         }
     }
 
-    /// This server has the history of `leader`. A report from before both the first txn and this epoch may be of an
-    /// attempt that has failed.
+    /// Takes the history id from the last notification of `leader`, whose history this server has. An id that the
+    /// leader reported without txns and in another epoch may be from a failed attempt to lead, and is ignored.
     void adoptIdOf(ServerId leader) {
         ElectionNotification last = notifications.get(leader);
         if (last != null
                 && last.state() == ServerState.LEADING
-                && last.report().birthMillis() != 0
+                && last.report().historyId() != 0
                 && (last.vote().zxid().isAfter(Zxid.ZERO) || last.vote().peerEpoch() == history.currentEpoch())) {
-            reports.setHistoryId(last.report().birthMillis());
+            reports.setHistoryId(last.report().historyId());
         }
     }
 
@@ -161,7 +168,7 @@ public final class Lineage {
         ElectionNotification last = leader == null ? null : notifications.get(leader);
         HistorySummary theirs = last == null ? null : last.report().history();
         reports.setHistoryId(
-                leadersId != 0 || theirs == null ? leadersId : theirs.origin().id());
+                leadersId != 0 || theirs == null ? leadersId : theirs.origin().historyId());
     }
 
     // ---- the histories of the others
@@ -184,7 +191,7 @@ public final class Lineage {
             return last == null ? null : summaryIn(last.report());
         }
         Vote vote = last.vote();
-        Origin origin = new Origin(last.report().birthMillis(), last.report().birthMillis() == 0 ? Long.MAX_VALUE : 0);
+        Origin origin = new Origin(last.report().historyId(), last.report().historyId() == 0 ? Long.MAX_VALUE : 0);
         return last.report().rejoining() || vote.zxid().equals(Zxid.UNKNOWN)
                 ? null
                 : new HistorySummary(
@@ -198,6 +205,10 @@ public final class Lineage {
                         true);
     }
 
+    boolean isForeign(@Nullable HistorySummary theirs) {
+        return comparesHistories && theirs != null && theirs.isForeignTo(summary());
+    }
+
     /// A common epoch proves a common history, whatever a wrong clock has put into its znodes.
     @Nullable
     HistorySummary summaryIn(PeerReport report) {
@@ -207,15 +218,16 @@ public final class Lineage {
                 : theirs;
     }
 
-    /// A recovery also decides between two histories. But if a server with this id has taken part in a foreign one,
-    /// that was in another ensemble. An empty server may have passed it on.
+    /// Whether the roster in a report applies to this server. The roster of a foreign history applies only if it has a
+    /// new recovery, which decides between the two histories. If that roster already lists this server's id, the
+    /// recovery was in another ensemble. An empty server may pass such a roster on.
     boolean isAboutOwnHistory(PeerReport theirs, boolean isForeign) {
         if (theirs.recoveredEpoch() <= history.currentEpoch()) {
             return !isForeign;
         }
         HistorySummary theirHistory = theirs.history();
         boolean isPassedOn = hasTxns() && theirHistory != null && theirHistory.epoch() == 0;
-        return !((isForeign || isPassedOn) && theirs.formerMembers().contains(self));
+        return !((isForeign || isPassedOn) && theirs.enrolledVoters().contains(self));
     }
 
     /// Whether a quorum leads or follows with such a history.
@@ -230,7 +242,8 @@ public final class Lineage {
         return membership.configurations().isQuorum(servers);
     }
 
-    /// A voter with another list of voters does not count: one on its list may have a better history.
+    /// Collects the answers of the looking voters. A voter whose configuration has further voters gives no answer,
+    /// because one of those may have a better history.
     ///
     /// @param isGone does not apply to a damaged voter, which exits while it waits
     RollCall rollCall(HistorySummary own, PeerReport ownReport, Predicate<ServerId> isGone) {

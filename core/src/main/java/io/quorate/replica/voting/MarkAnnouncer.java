@@ -109,8 +109,8 @@ public final class MarkAnnouncer {
         shared = packet.sharedMark().equals(Zxid.UNKNOWN) ? null : packet;
     }
 
-    /// Call after each step. A server that reconnects is sent the last notification again, so that must have its
-    /// latest mark: this server also announces the marks that it has received.
+    /// Saves and announces the marks if that is due. This server also announces the marks that it has received: a
+    /// server that reconnects is sent the last notification again, and must find its own latest mark there.
     ///
     /// @param announce sends this server's notification to a member
     public void afterStep(boolean broadcasts, Consumer<ServerId> announce) {

@@ -209,7 +209,7 @@ final class Marks {
         return changes;
     }
 
-    /// Call in the broadcast phase, where all applied txns are committed.
+    /// Raises the own mark to the last applied txn. Only in the broadcast phase are all applied txns committed.
     ///
     /// @return whether the own mark has changed
     boolean advance() {

@@ -22,7 +22,7 @@ final class RollCall {
             .thenComparingLong(HistorySummary::epoch)
             .thenComparing(HistorySummary::last)
             .thenComparing(history -> !history.damaged())
-            .thenComparingLong(history -> history.origin().id());
+            .thenComparingLong(history -> history.origin().historyId());
 
     record Answer(ServerId voter, HistorySummary history, PeerReport report) {
         private boolean isAbandoned() {
@@ -31,8 +31,8 @@ final class RollCall {
 
         /// A server that has only run standalone has acknowledged nothing to an absent voter.
         private boolean wasNeverMember() {
-            return report.formerMembers().isEmpty()
-                    && (history.votes() || (history.origin().id() != 0 && !history.written()));
+            return report.enrolledVoters().isEmpty()
+                    && (history.votes() || (history.origin().historyId() != 0 && !history.written()));
         }
     }
 

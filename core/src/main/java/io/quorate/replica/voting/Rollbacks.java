@@ -95,7 +95,7 @@ public final class Rollbacks {
         return isEnabled && committed.isAfter(leadersEnd) && committed.epoch() < history.acceptedEpoch();
     }
 
-    /// See {@link Standing#abandonHistory}.
+    /// Keeps the files that `snapshot` replaces, if they have committed txns that the leader lacks.
     void keepIfLost(Zxid snapshot) {
         Zxid committed = marks.committed();
         boolean isDamaged = snapshot.equals(Zxid.UNKNOWN);

@@ -5,19 +5,7 @@ import io.quorate.model.Zxid;
 import io.quorate.replica.Rejoin;
 import java.util.List;
 
-/// A server's right to vote. {@link Standing} makes all transitions; the argument is in `docs/decisions/healing.md`.
-///
-/// | from | to | when | method |
-/// | --- | --- | --- | --- |
-/// | the start | abstaining | its files are damaged or missing, or it was rejoining before | `initialState` |
-/// | voting | abstaining | it has missed a recovery, or is empty but known as a former member | `checkRoster` |
-/// | voting | abstaining | another server knows a later state of it | `checkOwnMark` |
-/// | voting | abstaining | its history yields to a foreign one, or a quorum serves a foreign one | `checkLineage` |
-/// | abstaining | supporting | it has acknowledged nothing since the latest recovery | `checkSupport` |
-/// | supporting | abstaining | it learns that it has, or the voters of its roll call have changed | `checkSupport` |
-/// | any | supporting | a roll call finds the best history on another server | `acceptRollCall` |
-/// | any | voting | a roll call finds the best history on this server | `acceptRollCall` |
-/// | any | voting | it has a leader's history and epoch on disk | `onSynchronized` |
+/// A server's right to vote. {@link Transition} lists the changes; the argument is in `docs/decisions/healing.md`.
 public sealed interface VotingState {
 
     /// Why the server is rejoining.

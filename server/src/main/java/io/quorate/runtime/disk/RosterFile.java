@@ -37,8 +37,8 @@ public record RosterFile(ChecksummedFile file) {
     /// Returns once the roster is durable.
     public void write(Roster roster) {
         StringBuilder text = new StringBuilder();
-        text.append("recoveredEpoch " + roster.recoveredEpoch() + "\nbirth " + roster.birthMillis() + "\n");
-        roster.formerMembers().forEach(server -> text.append("member " + server.value() + "\n"));
+        text.append("recoveredEpoch " + roster.recoveredEpoch() + "\nbirth " + roster.historyId() + "\n");
+        roster.enrolledVoters().forEach(server -> text.append("member " + server.value() + "\n"));
         roster.memoryLimits()
                 .forEach((server, bytes) -> text.append("memoryLimit " + server.value() + " " + bytes + "\n"));
         if (roster.lastBackupMillis() > 0) {
@@ -53,7 +53,7 @@ public record RosterFile(ChecksummedFile file) {
     /// @throws NumberFormatException if a known line is malformed
     private static Roster parse(String text) {
         long recoveredEpoch = 0;
-        long birthMillis = 0;
+        long historyId = 0;
         long lastBackupMillis = 0;
         long joinedMillis = 0;
         Set<ServerId> members = new TreeSet<>();
@@ -62,7 +62,7 @@ public record RosterFile(ChecksummedFile file) {
             String[] words = line.split(" ", -1);
             switch (words[0]) {
                 case "recoveredEpoch" -> recoveredEpoch = number(words, 1);
-                case "birth" -> birthMillis = number(words, 1);
+                case "birth" -> historyId = number(words, 1);
                 case "lastBackup" -> lastBackupMillis = number(words, 1);
                 case "joined" -> joinedMillis = number(words, 1);
                 case "member" -> members.add(new ServerId(number(words, 1)));
@@ -72,7 +72,7 @@ public record RosterFile(ChecksummedFile file) {
                 }
             }
         }
-        return new Roster(recoveredEpoch, members, limits, birthMillis, lastBackupMillis, joinedMillis);
+        return new Roster(recoveredEpoch, members, limits, historyId, lastBackupMillis, joinedMillis);
     }
 
     private static long number(String[] words, int index) {

@@ -101,7 +101,7 @@ public final class Survivor implements AutoCloseable {
     }
 
     public HistorySummary.Origin origin() {
-        return Lineage.originOf(new RosterFile(directory.rosterFile()).read().birthMillis(), history.tree());
+        return Lineage.originOf(new RosterFile(directory.rosterFile()).read().historyId(), history.tree());
     }
 
     /// With the last zxid, this ranks the history as an election does.
@@ -163,7 +163,7 @@ public final class Survivor implements AutoCloseable {
             }
             replaceEpoch(EpochFiles.CURRENT, epoch);
             RosterFile roster = new RosterFile(directory.rosterFile());
-            roster.write(new Roster(epoch, Set.of(), Map.of(), roster.read().birthMillis(), 0, 0));
+            roster.write(new Roster(epoch, Set.of(), Map.of(), roster.read().historyId(), 0, 0));
             directory.saveRejoin(RejoinMarker.NONE);
             saveMembers.run();
             marker.remove();

@@ -29,7 +29,7 @@ final class AcceptingEpoch extends FollowerPhase {
 
     FollowerPhase enter() {
         link.onLeaderInfo(leaderInfo.capabilities());
-        context.standing().onAdmitted(leaderInfo.historyId());
+        context.standing().joining().onAdmitted(leaderInfo.historyId());
         long epoch = leaderInfo.newEpoch();
         if (epoch == history.acceptedEpoch()) {
             acknowledgeEpoch(OptionalLong.empty());
@@ -52,7 +52,7 @@ final class AcceptingEpoch extends FollowerPhase {
         isAcknowledged = true;
         PeerMessage.AckEpoch request = context.standing()
                 .rollbacks()
-                .snapshotRequest(currentEpoch, context.standing().hasDiverged());
+                .snapshotRequest(currentEpoch, context.standing().joining().hasDiverged());
         if (request != null) {
             link.send(request);
         } else if (deferredSnapshot.mayReportHistory(context.needsSnapshot(), currentEpoch.isPresent())) {
@@ -86,7 +86,7 @@ final class AcceptingEpoch extends FollowerPhase {
 
     private ReceivingHistory startSync(SyncMode mode) {
         context.outbox().emit(role.entered("synchronization - " + mode.text()));
-        context.standing().onSynchronizing();
+        context.standing().joining().onSynchronizing();
         return new ReceivingHistory(this, mode);
     }
 

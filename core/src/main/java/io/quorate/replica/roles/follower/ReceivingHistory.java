@@ -15,7 +15,7 @@ final class ReceivingHistory extends LoggingPhase {
     @Override
     public FollowerPhase onEvent(Event event) {
         if (event instanceof Event.SnapshotReceived(LinkId id, var tree) && link.hasId(id)) {
-            context.standing().abandonHistory(tree.zxid());
+            context.standing().joining().abandonHistory(tree.zxid());
             context.membership().proposeFromSnapshot(tree);
             history.install(tree);
             pipeline.onSnapshotReceived();

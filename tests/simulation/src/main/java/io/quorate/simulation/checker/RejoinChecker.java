@@ -171,7 +171,7 @@ public final class RejoinChecker implements SimulationListener {
                 && server.disk.pendingCommands() == 0
                 && known.member(from) != null
                 && known.isVoter(server.id())
-                && notification.report().formerMembers().contains(server.id())
+                && notification.report().enrolledVoters().contains(server.id())
                 && known.voterIds().stream().noneMatch(known::isIndispensable)
                 && effects.stream().noneMatch(Effect.SaveRejoin.class::isInstance)) {
             throw Guarantee.I_REJOIN.violation("server %s is empty, and ignores that server %s knows it", server, from);

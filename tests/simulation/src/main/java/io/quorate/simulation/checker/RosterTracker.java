@@ -40,14 +40,14 @@ public final class RosterTracker implements SimulationListener {
         return voters.size() == 1
                 || voters.stream()
                         .allMatch(voter -> rosters.getOrDefault(voter, Roster.EMPTY)
-                                .formerMembers()
+                                .enrolledVoters()
                                 .containsAll(voters));
     }
 
     @Override
     public String toString() {
         Map<ServerId, Object> former = new TreeMap<>();
-        rosters.forEach((server, roster) -> former.put(server, roster.formerMembers()));
+        rosters.forEach((server, roster) -> former.put(server, roster.enrolledVoters()));
         return "former members " + former;
     }
 }

@@ -267,7 +267,7 @@ public final class DataLoss {
         return found != null
                 && found.currentEpoch() > 0
                 && found.roster().recoveredEpoch() == world.recoveredEpoch()
-                && found.roster().formerMembers().contains(former.id());
+                && found.roster().enrolledVoters().contains(former.id());
     }
 
     /// Whether the ensemble must stay available, and lose nothing, if `victim` loses its data.

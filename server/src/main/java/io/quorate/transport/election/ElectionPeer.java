@@ -61,7 +61,7 @@ final class ElectionPeer {
         this.peer = peer;
     }
 
-    /// Sets the peer's configured addresses. A peer without addresses is not a member, and is not dialed.
+    /// Sets the peer's configured addresses. A peer without addresses is not a member.
     ///
     /// @param taken the addresses of all servers in the same configuration
     void configure(List<InetSocketAddress> addresses, Set<InetSocketAddress> taken) {
@@ -102,6 +102,10 @@ final class ElectionPeer {
 
     boolean isConfigured() {
         return !configured.isEmpty();
+    }
+
+    boolean isConnected() {
+        return channel != null;
     }
 
     // ---- sending
@@ -153,12 +157,17 @@ final class ElectionPeer {
         write(kept);
     }
 
-    /// A peer with a smaller id has sent its hello, so this server dials back.
+    /// A peer with a smaller id has sent its hello, so this server dials back. A non-member gets one attempt for each
+    /// hello.
     void dialBack(List<InetSocketAddress> addresses) {
         disconnect();
         helloAddresses = addresses;
         dials = 0;
-        dialNow();
+        if (isConfigured()) {
+            dialNow();
+        } else if (dialer == null && !addresses.isEmpty() && !port.isClosed()) {
+            dial(addresses);
+        }
     }
 
     /// The peer has sent a valid notification, so the back-off is reset.
@@ -215,16 +224,26 @@ final class ElectionPeer {
                 .toList();
         List<InetSocketAddress> addresses = candidates.get(dials % candidates.size());
         dials++;
+        dial(addresses);
+    }
+
+    private void dial(List<InetSocketAddress> addresses) {
         int limitMillis = port.settings().connectTimeoutMillis();
         List<PeerDialer.SetupStep> setupSteps =
                 List.of(port.security().encryption()::onDialed, (dialed, ignored) -> sendHello(dialed));
-        dialer =
-                new PeerDialer(loop, setupSteps, PeerDialer.RetryPolicy.ONE, limitMillis, this::onConnected, reason -> {
-                    dialer = null;
-                    LOG.debug("Could not reach server {} at {} for elections: {}", peer, addresses, reason);
-                    dialLater();
-                });
+        dialer = new PeerDialer(loop, setupSteps, PeerDialer.RetryPolicy.ONE, limitMillis, this::onConnected, reason -> onDialFailed(addresses, reason));
         dialer.start(addresses);
+    }
+
+    private void onDialFailed(List<InetSocketAddress> addresses, String reason) {
+        dialer = null;
+        if (isConfigured()) {
+            LOG.debug("Could not reach server {} at {} for elections: {}", peer, addresses, reason);
+            dialLater();
+        } else {
+            port.warnings().log("Server {} is not in the configuration, and cannot be reached at {}: {}", peer, addresses, reason);
+            port.disconnected(peer);
+        }
     }
 
     /// Sends the hello, then authenticates if SASL is enabled.

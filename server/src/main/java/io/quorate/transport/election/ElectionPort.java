@@ -45,8 +45,11 @@ public final class ElectionPort implements AutoCloseable {
     /// The limit on connections that have not sent a hello yet.
     private static final int MAX_AWAITING_HELLO = 256;
 
-    /// The limit on connected peers that are not in the configuration. They may be about to join.
+    /// The limit on connected or dialed peers that are not in the configuration. They may be about to join.
     private static final int MAX_UNCONFIGURED = 64;
+
+    /// Each dialed address takes a thread and a socket.
+    private static final int MAX_HELLO_ADDRESSES = 8;
 
     private final ElectionSettings settings;
     private final PeerSecurity security;
@@ -114,8 +117,8 @@ public final class ElectionPort implements AutoCloseable {
         EventLoops.execute(loop, () -> peers.values().forEach(ElectionPeer::closeIfListenerIsClosed));
     }
 
-    /// Sets the servers and their election addresses. Only these are dialed. A removed server keeps its
-    /// connection, but is not dialed again. A server that has moved may not know it yet, so its old address is
+    /// Sets the servers and their election addresses. Any other server is dialed only in reply to its hello.
+    /// A removed server keeps its connection. A server that has moved may not know it yet, so its old address is
     /// tried too, unless another server has that address now.
     public void setMembers(Map<ServerId, List<InetSocketAddress>> addresses) {
         Map<ServerId, List<InetSocketAddress>> copy = Map.copyOf(addresses);
@@ -124,6 +127,7 @@ public final class ElectionPort implements AutoCloseable {
             Set<InetSocketAddress> taken =
                     copy.values().stream().flatMap(List::stream).collect(Collectors.toUnmodifiableSet());
             peers.values().forEach(peer -> peer.configure(addressesOf(peer.peer()), taken));
+            peers.values().removeIf(peer -> !members.containsKey(peer.peer()) && !peer.isConnected());
         });
     }
 
@@ -195,29 +199,40 @@ public final class ElectionPort implements AutoCloseable {
                     peer);
             return null;
         }
-        if (peer.compareTo(settings.self()) < 0) {
-            if (members.containsKey(peer)) {
-                peerOf(peer)
-                        .dialBack(from.addresses().stream()
-                                .map(ElectionPort::parsed)
-                                .toList());
-            } else if (!members.isEmpty()) {
-                // A starting server listens before it has the members, and dials them then.
-                warnings.log("Server {} at {} is not in the configuration", peer, channel.remoteAddress());
-            }
-            return null;
-        }
-        if (!members.containsKey(peer) && unconfigured() >= MAX_UNCONFIGURED) {
+        if (!members.containsKey(peer) && !hasRoomFor(peer)) {
             warnings.log("Too many servers that are not in the configuration; refused {}", channel.remoteAddress());
             return null;
         }
-        ElectionPeer known = peerOf(peer);
-        known.keep(channel);
-        return known;
+        if (peer.compareTo(settings.self()) > 0) {
+            ElectionPeer known = peerOf(peer);
+            known.keep(channel);
+            return known;
+        }
+        // A starting server listens before it has the members, and dials them then. Other peers repeat their hello.
+        if (!members.isEmpty()) {
+            dialBack(from, channel);
+        }
+        return null;
     }
 
-    private long unconfigured() {
-        return peers.values().stream().filter(peer -> !peer.isConfigured()).count();
+    /// As in ZooKeeper, a non-member is dialed too: it must find the leader before it can be added. With TLS or SASL,
+    /// its hello arrives here only after it has authenticated.
+    private void dialBack(ElectionCodec.Hello from, Channel channel) {
+        if (from.addresses().isEmpty() && !members.containsKey(from.server())) {
+            warnings.log(
+                    "Server {} at {} is not in the configuration, and sends no address to connect to. To let it join,"
+                            + " put its host name into its own server line, and set quorumListenOnAllIPs=true there",
+                    from.server(),
+                    channel.remoteAddress());
+            return;
+        }
+        peerOf(from.server())
+                .dialBack(from.addresses().stream().limit(MAX_HELLO_ADDRESSES).map(ElectionPort::parsed).toList());
+    }
+
+    private boolean hasRoomFor(ServerId nonMember) {
+        return peers.containsKey(nonMember)
+                || peers.values().stream().filter(peer -> !peer.isConfigured()).count() < MAX_UNCONFIGURED;
     }
 
     /// The codec has already checked the form `host:port`.

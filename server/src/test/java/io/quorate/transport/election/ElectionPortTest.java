@@ -215,10 +215,10 @@ final class ElectionPortTest {
     }
 
     @Test
-    void aPeerIsReportedAsUnknownOnlyOnceTheMembersAreSet() throws Exception {
+    void aNonMemberWithoutAnAddressIsReportedOnlyOnceTheMembersAreSet() throws Exception {
         Runnable hello = () -> {
             try (RawPeer one = new RawPeer(port)) {
-                one.send(hello(1, "127.0.0.1:3888"));
+                one.send(hello(1));
                 assertThat(one.isClosedSilently()).isTrue();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -248,18 +248,56 @@ final class ElectionPortTest {
     }
 
     @Test
-    void serverThatTheConfigurationDoesNotKnowIsNotDialled() throws Exception {
+    void aNonMemberIsNotDialledWithoutAHello() throws Exception {
         ServerSocket one = opened.add(Loopback.listen());
         ServerSocket known = opened.add(Loopback.listen());
         members(two, 0, Loopback.at(known.getLocalPort()));
         two.notify(new ServerId(1), notification(1));
-        RawPeer stranger = peer(hello(1, "127.0.0.1:" + one.getLocalPort()));
-        assertThat(stranger.isClosedSilently()).isTrue();
+        peer(hello(1, "127.0.0.1:" + one.getLocalPort()));
+        try (RawPeer once = new RawPeer(one.accept())) {
+            once.readHello();
+        }
+        mailbox.next(Event.PeerLost.class);
+        two.notify(new ServerId(1), notification(1));
         // If the unknown server were dialed, that would happen before the known one is dialed.
         two.notify(new ServerId(0), notification(1));
         try (RawPeer dialed = new RawPeer(known.accept())) {
             dialed.readHello();
         }
+        one.setSoTimeout(1);
+        assertThatThrownBy(one::accept).isInstanceOf(IOException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 3})
+    void aNonMemberOfAnyIdGetsAReply(long id) throws Exception {
+        members(two, 2, Loopback.at(port));
+        Mailbox inbox = new Mailbox();
+        ElectionPort joining = open(id, Loopback.ANY_PORT, inbox);
+        joining.awaitBound();
+        members(joining, 2, Loopback.at(port));
+
+        joining.notify(new ServerId(2), notification(7));
+        assertThat(mailbox.nextNotification().from()).isEqualTo(new ServerId(id));
+        two.notify(new ServerId(id), notification(8));
+        assertThat(inbox.nextNotification().notification()).isEqualTo(notification(8));
+    }
+
+    @Test
+    void nonMembersAreLimitedAndAnUnreachableOneTakesNoPlace() throws Exception {
+        members(two, 2, Loopback.at(port));
+        String vacant = "127.0.0.1:" + Loopback.vacant().getPort();
+        peer(hello(0, vacant));
+        mailbox.next(Event.PeerLost.class);
+        for (int id = 100; id < 164; id++) {
+            peer(hello(id), framed(notification(1)));
+            mailbox.nextNotification();
+        }
+
+        ServerSocket one = opened.add(Loopback.listen());
+        assertThat(peer(hello(1, "127.0.0.1:" + one.getLocalPort())).isClosedSilently()).isTrue();
+        peer(hello(100), framed(notification(2)));
+        assertThat(mailbox.nextNotification().notification()).as("a connected one may reconnect").isEqualTo(notification(2));
         one.setSoTimeout(1);
         assertThatThrownBy(one::accept).isInstanceOf(IOException.class);
     }

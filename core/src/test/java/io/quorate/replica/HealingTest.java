@@ -176,7 +176,9 @@ final class HealingTest {
     @Test
     void aLostPromiseIsOutwaitedWhileAVoterIsAbsent() {
         ensemble = LockstepEnsemble.begun(5, HEALING);
-        ensemble.kill(1);
+        // Server 3 may have helped server 1 to choose an epoch.
+        ensemble.kill(1, 3);
+        ensemble.startUntilServing(3);
         lose(2, Loss.EMPTY);
         ensemble.start(2);
 

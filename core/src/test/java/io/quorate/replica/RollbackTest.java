@@ -124,7 +124,10 @@ final class RollbackTest {
         ensemble = LockstepEnsemble.begun(5, HEALING);
         Runnable restore = disk(2).copy();
         write(5, "/seen");
-        ensemble.kill(1, 2);
+        // Server 3 may have helped server 1 to choose an epoch.
+        ensemble.kill(1, 3);
+        ensemble.startUntilServing(3);
+        ensemble.kill(2);
         restore.run();
         ensemble.start(2);
 

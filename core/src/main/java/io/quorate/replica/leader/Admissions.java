@@ -18,7 +18,7 @@ import java.util.function.BiConsumer;
 /// leader, so this leader first proves that there is none: a quorum without the server answers a new ping.
 public final class Admissions {
     /// @param pingsSent the number of pings that each learner had been sent before
-    private record Waiting(Learner learner, PeerMessage.LearnerInfo info, Map<LinkId, Long> pingsSent) {
+    private record Waiting(Learner learner, PeerMessage.LearnerInfo info, long sinceNanos, Map<LinkId, Long> pingsSent) {
         boolean isConfirmedBy(Learner other) {
             return other.pingsAnswered() > pingsSent.getOrDefault(other.link(), 0L);
         }
@@ -30,6 +30,7 @@ public final class Admissions {
     private final Outbox outbox;
     private final Collection<Learner> learners;
     private final OutstandingProposals proposals;
+    private final RivalCandidates rivals;
     private final Map<ServerId, Waiting> waiting = new TreeMap<>();
     /// When each server first asked. A server that waits long reconnects.
     private final Map<ServerId, Long> askedAtNanos = new TreeMap<>();
@@ -41,11 +42,13 @@ public final class Admissions {
         outbox = context.outbox();
         this.proposals = proposals;
         learners = proposals.learners();
+        rivals = new RivalCandidates(context, proposals);
     }
 
     /// Makes the learner wait if it is a rejoining voter, and returns whether it did.
     public boolean defer(Learner learner, PeerMessage.LearnerInfo info) {
         ServerId server = info.server();
+        rivals.onLearnerInfo(server, learner);
         if (!info.report().rejoining() || !membership.configurations().isVoter(server)) {
             askedAtNanos.remove(server);
             return false;
@@ -53,11 +56,11 @@ public final class Admissions {
         Map<LinkId, Long> pingsSent = new HashMap<>();
         learners.forEach(other -> pingsSent.put(other.link(), other.pingsSent()));
         learner.setStage(Learner.Stage.AWAITING_ADMISSION);
-        waiting.put(server, new Waiting(learner, info, pingsSent));
+        waiting.put(server, new Waiting(learner, info, clock.nowNanos(), pingsSent));
         if (askedAtNanos.putIfAbsent(server, clock.nowNanos()) == null) {
             outbox.warn(
-                    ("Server %s has lost its data. It is synchronized once the other voters have confirmed this leader,"
-                                    + " or after twice initLimit if only a quorum has")
+                    ("Server %s has lost its data. It is synchronized once the other voters have confirmed this leader."
+                                    + " If a voter is down, that can take twice initLimit. Stop no other voter until then")
                             .formatted(server));
         }
         return true;
@@ -65,6 +68,7 @@ public final class Admissions {
 
     /// Passes on the learners that may now be synchronized. Call in the broadcast phase.
     public void admitConfirmed(BiConsumer<Learner, PeerMessage.LearnerInfo> admit) {
+        rivals.trackConfigurations();
         if (waiting.isEmpty()) {
             return;
         }
@@ -77,15 +81,15 @@ public final class Admissions {
     }
 
     /// A server whose accepted epoch is gone or old may have lost its promise to a candidate that is not connected
-    /// here.
-    /// That candidate gives up after `initLimit` in each of the two phases in which it could still use the promise.
+    /// here. Unless that is ruled out, the server waits: the candidate gives up after `initLimit` in each of the two
+    /// phases in which it could still use the promise.
     private boolean isConfirmed(Waiting each) {
         long waitedNanos =
                 clock.nowNanos() - askedAtNanos.getOrDefault(each.info().server(), clock.nowNanos());
         return proposals.isQuorumWith(each::isConfirmedBy)
                 && !proposals.early().mayBeAhead(each.learner())
                 && ((each.info().acceptedEpoch() > 0 && !each.info().report().outdated())
-                        || membership.configurations().voterIds().stream().allMatch(voter -> isPresent(voter, each))
+                        || membership.configurations().voterIds().stream().allMatch(voter -> isPresent(voter, each) || rivals.rulesOut(voter, each.sinceNanos(), each::isConfirmedBy))
                         || waitedNanos >= 2 * clock.ticksNanos(settings.initLimitTicks()));
     }
 

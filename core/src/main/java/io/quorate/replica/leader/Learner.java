@@ -78,6 +78,7 @@ public final class Learner {
     private long firstPingReplyNanos = Long.MAX_VALUE;
     private long timedPing;
     private long timedPingNanos;
+    private long followedAtNanos = Long.MIN_VALUE;
     private long minRoundTripNanos = Long.MAX_VALUE;
 
     /// The oldest unacknowledged proposal and the newest one sent after it. These two are enough to measure the lag.
@@ -343,6 +344,7 @@ public final class Learner {
     void onPingReply() {
         firstPingReplyNanos = Math.min(firstPingReplyNanos, lastPacketNanos);
         if (++pingsAnswered == timedPing) {
+            followedAtNanos = timedPingNanos;
             minRoundTripNanos = Math.min(minRoundTripNanos, lastPacketNanos - timedPingNanos);
         }
     }
@@ -350,6 +352,12 @@ public final class Learner {
     /// The shortest on this link, which leaves out load and pauses. Zero at first, as a new process answers slowly.
     long roundTripNanos() {
         return pingsAnswered < MIN_PINGS ? 0 : minRoundTripNanos;
+    }
+
+    /// When a ping was sent that the learner has answered, so it still followed after that time. `Long.MIN_VALUE` before
+    /// the first reply.
+    long followedAtNanos() {
+        return followedAtNanos;
     }
 
     long pingsAnswered() {

@@ -37,6 +37,7 @@ record Contact(
     private static final int TIMEOUT_MILLIS = 3_000;
     private static final int POLL_MILLIS = 100;
     private static final String CONFIG = "/zookeeper/config";
+    private static final ConditionQuery CONDITIONS = new ConditionQuery();
 
     /// Blocks until the server has replied or timed out.
     static Contact make(ServerAddress address, ServerSessions sessions) throws InterruptedException {
@@ -45,7 +46,7 @@ record Contact(
             String obstacle = server.refusal()
                     .map(refusal -> refusal.reason() + ". " + refusal.remedy())
                     .orElse("");
-            return new Contact(server, SessionId.NONE, null, obstacle, false);
+            return new Contact(withRejoining(server, sessions), SessionId.NONE, null, obstacle, false);
         }
         Client client = Client.open(
                 sessions.settings(address).withRequestTimeout(Duration.ofMillis(TIMEOUT_MILLIS)), ignored -> {});
@@ -61,6 +62,12 @@ record Contact(
                 Thread.ofVirtual().name("close-session").start(client::close);
             }
         }
+    }
+
+    /// Adds the conditions if they explain why the server does not serve. A dedicated leader is identified later.
+    private static RunningServer withRejoining(RunningServer server, ServerSessions sessions) {
+        RunningServer asked = server.isLooking() ? CONDITIONS.ask(server, sessions.probe()) : server;
+        return ConditionQuery.reports(asked, ConditionKind.REJOINING) && !asked.isDedicatedLeader() ? asked : server;
     }
 
     private static Contact inSession(RunningServer server, Client client, @Nullable Credentials credentials)
@@ -164,7 +171,9 @@ record Contact(
             return "is standalone";
         }
         if (server.is("read-only") || server.isLooking()) {
-            return "has no leader";
+            return ConditionQuery.reports(server, ConditionKind.REJOINING)
+                    ? "is rejoining, or waits for a voter that is; with a voter down, that can take twice initLimit"
+                    : "has no leader";
         }
         return server.isServing() ? "completes no sync within " + TIMEOUT_MILLIS / 1000 + " s" : "serves no clients";
     }

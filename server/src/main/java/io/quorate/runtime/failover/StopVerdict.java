@@ -50,11 +50,20 @@ public record StopVerdict(Answer answer, String reason) {
                         + (missing.size() == 1 ? " is" : " are") + " not in sync.");
     }
 
+    /// Adds to a refusal that it lasts until these voters have their data.
+    public StopVerdict withRejoining(List<ServerId> rejoining) {
+        if (answer != Answer.NO || rejoining.isEmpty()) {
+            return this;
+        }
+        return new StopVerdict(answer, reason + " Wait for " + names(rejoining)
+                + " to finish rejoining. If a voter is down, the leader may first wait for twice initLimit.");
+    }
+
     static List<ServerId> without(ServerId server, Collection<ServerId> servers) {
         return servers.stream().filter(other -> !other.equals(server)).sorted().toList();
     }
 
-    private static String names(List<ServerId> servers) {
+    static String names(List<ServerId> servers) {
         return (servers.size() == 1 ? "server " : "servers ")
                 + servers.stream().map(ServerId::toString).collect(Collectors.joining(", "));
     }

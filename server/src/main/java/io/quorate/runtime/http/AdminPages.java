@@ -74,8 +74,8 @@ final class AdminPages implements WebHandler {
             return WebResponse.text(200, "text/html", index());
         }
         return switch (path) {
-            case "/live" -> probeResponse(health.isAlive(), "alive");
-            case "/ready" -> probeResponse(health.isReady(), "ready");
+            case "/live" -> probeResponse(health.isAlive(), "alive", "");
+            case "/ready" -> probeResponse(health.isReady(), "ready", health.readinessAdvice());
             case "/health" ->
                 WebResponse.text(health.isWorking() ? 200 : 503, JSON, health.report(guard.allowsReading(request)));
             case "/can-stop" -> canStop.answer(request);
@@ -156,8 +156,8 @@ final class AdminPages implements WebHandler {
         return page.toString();
     }
 
-    private static WebResponse probeResponse(boolean healthy, String word) {
-        return healthy ? WebResponse.text(200, TEXT, word + "\n") : WebResponse.text(503, TEXT, "not " + word + "\n");
+    private static WebResponse probeResponse(boolean healthy, String word, String advice) {
+        return healthy ? WebResponse.text(200, TEXT, word + "\n") : WebResponse.text(503, TEXT, "not " + word + "\n" + advice);
     }
 
     private static WebResponse notAllowed(String allowed) {

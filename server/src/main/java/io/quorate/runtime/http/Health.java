@@ -1,5 +1,6 @@
 package io.quorate.runtime.http;
 
+import io.quorate.replica.Rejoin;
 import io.quorate.admin.Fields;
 import io.quorate.admin.Json;
 import io.quorate.admin.Mode;
@@ -33,6 +34,13 @@ final class Health {
     /// Whether clients can read and write here.
     boolean isReady() {
         return stats.status().serving() && isWorking();
+    }
+
+    /// A further line for `/ready` if the operator must wait for this server; otherwise empty.
+    String readinessAdvice() {
+        return stats.status().rejoining().reason() == Rejoin.NONE
+                ? ""
+                : "This server is rejoining, and does not count for a quorum. Stop no other voter until it is ready.\n";
     }
 
     /// Unlike {@link #isReady}, this includes a leader with `leaderServes=no`.

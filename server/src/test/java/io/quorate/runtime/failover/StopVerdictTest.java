@@ -34,6 +34,14 @@ final class StopVerdictTest {
     }
 
     @Test
+    void onlyARefusalNamesTheRejoiningVoters() throws Exception {
+        StopVerdict no = StopVerdict.of(config(5, ""), ids("123"), new ServerId(1));
+        assertThat(no.withRejoining(ids("4")).reason()).contains("Wait for server 4 to finish rejoining", "initLimit");
+        StopVerdict yes = StopVerdict.of(config(5, ""), ids("1235"), new ServerId(1));
+        assertThat(yes.withRejoining(ids("4"))).isEqualTo(yes);
+    }
+
+    @Test
     void weightsDecide() throws Exception {
         EnsembleConfig config = config(3, "group.1=1:2:3\nweight.1=3\nweight.2=1\nweight.3=1\n");
         assertThat(StopVerdict.of(config, ids("123"), new ServerId(1)).answer()).isEqualTo(StopVerdict.Answer.NEVER);

@@ -1,5 +1,6 @@
 package io.quorate.runtime;
 
+import io.quorate.runtime.failover.RejoinWait;
 import io.quorate.admin.conditions.CertificatesInUse;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
@@ -110,7 +111,10 @@ record ServerAssembly(
         progress.start();
         shutdown.add(progress::stop);
         ConditionMonitor.start(stats, directory.lostWrites()::keptFiles, shutdown);
-        // The admin server starts first: scripts wait for the client port and then send HTTP requests.
+        // Once this server answers `ruok`, a voter that is told to stop must find the election port open. The bind is
+        // awaited later: in Kubernetes, this server's name may resolve only after it has answered.
+        Peers peers = openPeerPorts(loops, inbox, directory, stats, audit);
+        // The admin server is next: scripts wait for the client port and then send HTTP requests.
         ShutdownSequence web = new ShutdownSequence();
         shutdown.add(web::stop);
         ReadinessLog readiness = new ReadinessLog(config.membership());
@@ -123,7 +127,9 @@ record ServerAssembly(
                 readiness::defer);
         ClientPorts clientPorts = new ClientPorts(config, stats, shutdown, readiness::defer);
         ClientListener clients = clientPorts.open(loops, inbox);
-        Peers peers = openPeerPorts(loops, inbox, directory, stats, audit);
+        if (peers != null) {
+awaitElectionPort(peers);
+}
         ReplicaMetrics replicaMetrics = new ReplicaMetrics(measurements, System::nanoTime);
         ReplicaLogger replicaLogger = new ReplicaLogger(
                 stats,
@@ -187,8 +193,11 @@ record ServerAssembly(
         shutdown.add(graceful::handOver);
         shutdown.add(clients::stopListening);
         shutdown.add(stats::markStopping);
-        // Shutdown begins here, and runs upwards.
         MemberLifecycle.start(config, stats, fatalErrors, shutdown);
+        // Shutdown begins here, and runs upwards.
+        if (peers != null) {
+            shutdown.add(rejoinWait(stats, peers)::await);
+        }
         return stats;
     }
 
@@ -277,13 +286,16 @@ record ServerAssembly(
         Peers peers = new Peers(
                 stats::config, loops, inbox, scanner, stats.recentEvents(), stats::appliedTree, new LoginLog(audit));
         shutdown.add(peers::stop);
-        try {
-            peers.start();
-        } catch (PortUnavailableException e) {
-            throw new ComponentStartException(FailureKind.QUORUM_PORT, e);
-        }
-        return peers;
-    }
+        peers.start();
+return peers;
+}
+
+private static void awaitElectionPort(Peers peers) {
+try { peers.awaitBound(); } catch (PortUnavailableException e) { throw new ComponentStartException(FailureKind.QUORUM_PORT, e); } }
+
+private RejoinWait rejoinWait(LiveServerStats stats, Peers peers) {
+return new RejoinWait(config.membership().self(), () -> new RejoinWait.View(stats.status(), peers.reports(), stats.recentEvents().impasse(), stats.diskCondition().isStalled()), timing.rejoinTimeout());
+}
 
     private @Nullable AuditLog auditLog() {
         if (config.membership().service().audit() == Audit.NOTHING) {

@@ -84,6 +84,13 @@ public final class InProcessEnsemble implements AutoCloseable {
             server = launch();
         }
 
+        /// Returns when the ports are open.
+        public void restartEmpty() throws IOException, InvalidConfigException {
+            server.close();
+            Files.move(home.resolve("version-2"), Files.createTempDirectory(home, "lost").resolve("files"));
+            server = launch();
+        }
+
         public int id() {
             return id;
         }

@@ -20,7 +20,7 @@ public final class InProcessServers implements AutoCloseable {
 
     /// A busy machine cuts no graceful stop short, and a changed file is noticed at once.
     private static final ServerTiming TIMING =
-            new ServerTiming(Eventually.TIMEOUT, Eventually.TIMEOUT, Duration.ofMillis(100));
+            new ServerTiming(Eventually.TIMEOUT, Eventually.TIMEOUT, Eventually.TIMEOUT, Duration.ofMillis(100));
 
     /// The system properties that the servers see.
     final Properties system = new Properties();

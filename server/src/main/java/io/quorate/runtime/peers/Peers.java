@@ -1,5 +1,7 @@
 package io.quorate.runtime.peers;
 
+import java.util.concurrent.ConcurrentHashMap;
+import io.quorate.protocol.peer.PeerReport;
 import io.quorate.admin.RecentEvents;
 import io.quorate.model.HostPort;
 import io.quorate.model.Invariant;
@@ -59,6 +61,7 @@ public final class Peers {
     private final QuorumPort quorum;
     private final PeerSecurity security;
     private final LogScanner scanner;
+    private final Map<ServerId, PeerReport> reports = new ConcurrentHashMap<>();
     private volatile Configurations configurations;
 
     /// This server's addresses.
@@ -97,10 +100,12 @@ public final class Peers {
                 security,
                 event -> {
                     if (event instanceof Event.PeerLost(ServerId peer)) {
-                        recentEvents.onPeerLost(peer);
-                    } else if (event instanceof Event.NotificationReceived(ServerId peer, var ignored)
+                        reports.remove(peer);
+recentEvents.onPeerLost(peer);
+                    } else if (event instanceof Event.NotificationReceived(ServerId peer, var notification)
                             && !peer.equals(membership.self())) {
-                        recentEvents.onPeerMessage(peer);
+                        reports.put(peer, notification.report());
+recentEvents.onPeerMessage(peer);
                     }
                     inbox.post(event);
                 });
@@ -134,11 +139,20 @@ public final class Peers {
         }
     }
 
-    /// @throws io.quorate.transport.PortUnavailableException if the election port is in use
+    /// Begins to bind the election port, and does not block.
     public void start() {
         listen();
-        election.awaitBound();
         onReconfigured(configurations);
+    }
+
+    /// @throws io.quorate.transport.PortUnavailableException if the election port is in use
+    public void awaitBound() {
+        election.awaitBound();
+    }
+
+    /// The last report of each server that is connected to the election port. Thread-safe.
+    public Map<ServerId, PeerReport> reports() {
+        return Map.copyOf(reports);
     }
 
     private void listen() {

@@ -1,5 +1,6 @@
 package io.quorate.runtime.failover;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.CapturedLog;
@@ -128,6 +129,27 @@ final class GracefulStopTest {
             List<Member> all = List.of(ensemble.leader(), followers.getFirst(), followers.getLast());
             assertThat(CapturedLog.of(GracefulStop.class, () -> stopTogether(all)))
                     .isEmpty();
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void dataSurvivesIfEachServerIsEmptiedAsSoonAsTheLastHasStarted() throws Exception {
+        try (var ensemble = new InProcessEnsemble(directory)) {
+            List<Member> all = List.of(ensemble.followers().getFirst(), ensemble.leader(), ensemble.followers().getLast());
+            assertThat(versionAfterWrite(all.getFirst())).isEqualTo(1);
+            for (Member member : all) {
+                member.restartEmpty();
+            }
+            Eventually.holds("all serve", () -> all.stream().allMatch(member -> member.server().status().serving()));
+            assertThat(versionAfterWrite(all.getFirst())).isEqualTo(2);
+        }
+    }
+
+    private static int versionAfterWrite(Member member) throws IOException {
+        try (RawClient client = member.connect()) {
+            client.send(write(1));
+            return ByteBuffer.wrap(client.readFrame()).getInt(16 + 4 * Long.BYTES);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.quorate.backup;
 
+import java.util.stream.Stream;
+import java.util.Set;
 import io.quorate.command.CommandException;
 import io.quorate.command.PointInTime;
 import io.quorate.command.Progress;
@@ -85,7 +87,7 @@ public final class RestoreCommand extends Subcommand {
     private @Nullable Long epoch;
 
     @Override
-    protected int run() throws IOException {
+    protected int run() throws IOException, InterruptedException {
         checkArguments();
         try {
             ServerLogging.turnOff();
@@ -110,7 +112,7 @@ public final class RestoreCommand extends Subcommand {
         }
     }
 
-    private void restore(PointInTime moment) throws IOException {
+    private void restore(PointInTime moment) throws IOException, InterruptedException {
         List<RestoreTarget> targets = targets();
         BackupArchive archive = new BackupArchive(directory);
         ServerHistory server = archive.chapters().isEmpty() ? ServerHistory.in(directory, log) : null;
@@ -128,6 +130,7 @@ public final class RestoreCommand extends Subcommand {
             // The zxid is higher than any earlier one, so no server replays an old log on top of the restored
             // tree or sends it a DIFF. The zxid's counter distinguishes restores to different points in time.
             Tree restored = state.tree().withZxid(Zxid.of(firstEpoch, zxid.counter()));
+            reportServingEnsemble(targets, newIds, restored.zxid());
             for (int i = 0; i < targets.size(); i++) {
                 RestoreTarget target = targets.get(i);
                 progress.show(() -> "Writing " + target.data());
@@ -142,6 +145,23 @@ public final class RestoreCommand extends Subcommand {
                 warn("The backup ends at " + Instant.ofEpochMilli(state.span().untilMillis()) + ", before " + moment
                         + ": changes in between are not restored.");
             }
+        }
+    }
+
+    private void reportServingEnsemble(List<RestoreTarget> targets, List<Long> newIds, Zxid restored) throws IOException, InterruptedException {
+        if (configs.isEmpty()) {
+            return;
+        }
+        Set<ServerId> own = Stream.concat(newIds.stream().map(ServerId::new), targets.stream().flatMap(target -> Stream.ofNullable(target.id()))).collect(Collectors.toSet());
+        try {
+            ServingEnsemble ensemble = ServingEnsemble.of(configs.getFirst(), own);
+            if (ensemble.mayStemFrom(restored)) {
+                say(ensemble.note());
+            } else if (ensemble.keepsItsData()) {
+                warn(ensemble.warning());
+            }
+        } catch (CommandException e) {
+            warn(e.getMessage() + "\nIf they are serving, this server will join them, and discard the restored data.");
         }
     }
 

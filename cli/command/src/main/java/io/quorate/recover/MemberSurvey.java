@@ -1,5 +1,7 @@
 package io.quorate.recover;
 
+import io.quorate.zab.quorum.EnsembleConfig;
+import java.util.function.Predicate;
 import io.quorate.command.CommandException;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
@@ -35,8 +37,11 @@ import java.util.stream.Stream;
 ///
 /// Those ports are in every configuration, are open between the servers, and reply without a leader, also on
 /// ZooKeeper. The question comes from an id that is no member, so it counts as no vote.
-final class MemberSurvey {
+public final class MemberSurvey {
     private static final int FORMAT_WITH_CONFIG = 2;
+
+    /// Limits `cnxTimeout` where the members are expected to be down.
+    private static final int BRIEF_TIMEOUT_MILLIS = 2_000;
 
     private final Map<ServerId, List<InetSocketAddress>> addresses = new TreeMap<>();
     private final Map<ServerId, CompletableFuture<ElectionNotification>> replies = new TreeMap<>();
@@ -45,7 +50,7 @@ final class MemberSurvey {
     /// Above all members: of two servers, the one with the higher id keeps the connection that it has dialed.
     private final ServerId asker;
 
-    private MemberSurvey(ServerConfig.Membership membership) {
+    private MemberSurvey(ServerConfig.Membership membership, Predicate<ServerId> isAsked, int timeoutMillis) {
         Configurations configurations = membership.configurations();
         List<Member> members = Stream.of(configurations.lastSeen(), configurations.current())
                 .flatMap(config -> config.members().values().stream())
@@ -53,13 +58,13 @@ final class MemberSurvey {
         long highest = Learner.FIRST_BACKUP_ID;
         for (Member member : members) {
             highest = Math.max(highest, member.server().value());
-            if (!member.server().equals(membership.self())) {
+            if (isAsked.test(member.server())) {
                 addresses.put(member.server(), electionAddresses(member));
                 replies.put(member.server(), new CompletableFuture<>());
             }
         }
         asker = new ServerId(highest + 1);
-        timeoutMillis = membership.connectTimeoutMillis();
+        this.timeoutMillis = timeoutMillis;
     }
 
     private static List<InetSocketAddress> electionAddresses(Member member) {
@@ -75,10 +80,39 @@ final class MemberSurvey {
         if (config.membership().standalone()) {
             return List.of();
         }
+        ServerConfig.Membership membership = config.membership();
+        return new MemberSurvey(membership, server -> !server.equals(membership.self()), membership.connectTimeoutMillis()).ask(security(config), lost);
+    }
+
+    /// The replies of the voters that lead or follow, if they are a quorum; otherwise empty.
+    ///
+    /// @param stopped servers that need not be asked
+    /// @throws CommandException if a quorum accepts connections, but the keys or the login to ask it are unusable
+    public static Map<ServerId, ElectionNotification> servingQuorum(ServerConfig config, Set<ServerId> stopped) throws InterruptedException {
+        ServerConfig.Membership membership = config.membership();
+        EnsembleConfig ensemble = membership.configurations().current();
+        List<ServerId> voters = ensemble.voterIds().stream().filter(voter -> !stopped.contains(voter)).toList();
+        if (membership.standalone() || !ensemble.isQuorum(voters)) {
+            return Map.of();
+        }
+        var survey = new MemberSurvey(membership, voters::contains, Math.min(membership.connectTimeoutMillis(), BRIEF_TIMEOUT_MILLIS));
+        List<Boolean> reachable = Concurrently.ask(voters, survey::isReachable);
+        survey.addresses.keySet().removeIf(voter -> !reachable.get(voters.indexOf(voter)));
+        if (!ensemble.isQuorum(survey.addresses.keySet())) {
+            return Map.of();
+        }
+        Map<ServerId, ElectionNotification> serving = new TreeMap<>();
+        for (MemberState member : survey.ask(security(config), Set.of())) {
+            if (member.kind() == MemberState.Kind.LED) {
+                serving.put(member.server(), survey.replyOf(member.server()).join());
+            }
+        }
+        return ensemble.isQuorum(serving.keySet()) ? serving : Map.of();
+    }
+
+    private static PeerSecurity security(ServerConfig config) {
         try {
-            PeerSecurity security =
-                    PeerSecurityFactory.of(config.peerTls(), config.peerSasl(), host -> true, news -> {});
-            return new MemberSurvey(config.membership()).ask(security, lost);
+            return PeerSecurityFactory.of(config.peerTls(), config.peerSasl(), host -> true, news -> {});
         } catch (UnusableKeysException | LoginFailure e) {
             throw new CommandException("Cannot ask the other servers: " + e.getMessage());
         }
@@ -100,7 +134,7 @@ final class MemberSurvey {
 
     private MemberState ask(ElectionPort port, ServerId server, boolean isLost)
             throws InterruptedException, ExecutionException {
-        if (addresses.getOrDefault(server, List.of()).stream().noneMatch(this::acceptsConnections)) {
+        if (!isReachable(server)) {
             return MemberState.of(server, MemberState.Kind.UNREACHABLE);
         }
         var vote = new Vote(asker, Zxid.UNKNOWN, 0, 0);
@@ -118,6 +152,10 @@ final class MemberSurvey {
 
     private CompletableFuture<ElectionNotification> replyOf(ServerId server) {
         return replies.getOrDefault(server, new CompletableFuture<>());
+    }
+
+    private boolean isReachable(ServerId server) {
+        return addresses.getOrDefault(server, List.of()).stream().anyMatch(this::acceptsConnections);
     }
 
     /// Tells a server that is gone from one that is frozen, or that rejects this machine's certificate or login.

@@ -1,6 +1,5 @@
 package io.quorate.runtime;
 
-import io.quorate.runtime.failover.RejoinWait;
 import io.quorate.admin.conditions.CertificatesInUse;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
@@ -26,6 +25,7 @@ import io.quorate.runtime.disk.SnapshotThread;
 import io.quorate.runtime.disk.Startup;
 import io.quorate.runtime.disk.StorageThread;
 import io.quorate.runtime.failover.GracefulStop;
+import io.quorate.runtime.failover.RejoinWait;
 import io.quorate.runtime.http.AdminPorts;
 import io.quorate.runtime.http.SnapshotEndpoints;
 import io.quorate.runtime.http.SnapshotRestorer;
@@ -128,8 +128,8 @@ record ServerAssembly(
         ClientPorts clientPorts = new ClientPorts(config, stats, shutdown, readiness::defer);
         ClientListener clients = clientPorts.open(loops, inbox);
         if (peers != null) {
-awaitElectionPort(peers);
-}
+            awaitElectionPort(peers);
+        }
         ReplicaMetrics replicaMetrics = new ReplicaMetrics(measurements, System::nanoTime);
         ReplicaLogger replicaLogger = new ReplicaLogger(
                 stats,
@@ -287,15 +287,27 @@ awaitElectionPort(peers);
                 stats::config, loops, inbox, scanner, stats.recentEvents(), stats::appliedTree, new LoginLog(audit));
         shutdown.add(peers::stop);
         peers.start();
-return peers;
-}
+        return peers;
+    }
 
-private static void awaitElectionPort(Peers peers) {
-try { peers.awaitBound(); } catch (PortUnavailableException e) { throw new ComponentStartException(FailureKind.QUORUM_PORT, e); } }
+    private static void awaitElectionPort(Peers peers) {
+        try {
+            peers.awaitBound();
+        } catch (PortUnavailableException e) {
+            throw new ComponentStartException(FailureKind.QUORUM_PORT, e);
+        }
+    }
 
-private RejoinWait rejoinWait(LiveServerStats stats, Peers peers) {
-return new RejoinWait(config.membership().self(), () -> new RejoinWait.View(stats.status(), peers.reports(), stats.recentEvents().impasse(), stats.diskCondition().isStalled()), timing.rejoinTimeout());
-}
+    private RejoinWait rejoinWait(LiveServerStats stats, Peers peers) {
+        return new RejoinWait(
+                config.membership().self(),
+                () -> new RejoinWait.View(
+                        stats.status(),
+                        peers.reports(),
+                        stats.recentEvents().impasse(),
+                        stats.diskCondition().isStalled()),
+                timing.rejoinTimeout());
+    }
 
     private @Nullable AuditLog auditLog() {
         if (config.membership().service().audit() == Audit.NOTHING) {

@@ -11,7 +11,8 @@ import java.time.Duration;
 /// @param replyTimeout how long a stopping server waits for replies. The default allows for a quick election, if the
 ///     requests are held
 /// @param configPollInterval how often the configuration file is read
-record ServerTiming(Duration rejoinTimeout, Duration handOverTimeout, Duration replyTimeout, Duration configPollInterval) {
-    static final ServerTiming DEFAULT =
-            new ServerTiming(Duration.ofSeconds(7), Duration.ofMillis(1500), Duration.ofMillis(500), Duration.ofSeconds(5));
+record ServerTiming(
+        Duration rejoinTimeout, Duration handOverTimeout, Duration replyTimeout, Duration configPollInterval) {
+    static final ServerTiming DEFAULT = new ServerTiming(
+            Duration.ofSeconds(7), Duration.ofMillis(1500), Duration.ofMillis(500), Duration.ofSeconds(5));
 }

@@ -87,7 +87,9 @@ public final class InProcessEnsemble implements AutoCloseable {
         /// Returns when the ports are open.
         public void restartEmpty() throws IOException, InvalidConfigException {
             server.close();
-            Files.move(home.resolve("version-2"), Files.createTempDirectory(home, "lost").resolve("files"));
+            Files.move(
+                    home.resolve("version-2"),
+                    Files.createTempDirectory(home, "lost").resolve("files"));
             server = launch();
         }
 

@@ -1,7 +1,5 @@
 package io.quorate.backup;
 
-import java.util.stream.Stream;
-import java.util.Set;
 import io.quorate.command.CommandException;
 import io.quorate.command.PointInTime;
 import io.quorate.command.Progress;
@@ -16,7 +14,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -148,11 +148,15 @@ public final class RestoreCommand extends Subcommand {
         }
     }
 
-    private void reportServingEnsemble(List<RestoreTarget> targets, List<Long> newIds, Zxid restored) throws IOException, InterruptedException {
+    private void reportServingEnsemble(List<RestoreTarget> targets, List<Long> newIds, Zxid restored)
+            throws IOException, InterruptedException {
         if (configs.isEmpty()) {
             return;
         }
-        Set<ServerId> own = Stream.concat(newIds.stream().map(ServerId::new), targets.stream().flatMap(target -> Stream.ofNullable(target.id()))).collect(Collectors.toSet());
+        Set<ServerId> own = Stream.concat(
+                        newIds.stream().map(ServerId::new),
+                        targets.stream().flatMap(target -> Stream.ofNullable(target.id())))
+                .collect(Collectors.toSet());
         try {
             ServingEnsemble ensemble = ServingEnsemble.of(configs.getFirst(), own);
             if (ensemble.mayStemFrom(restored)) {

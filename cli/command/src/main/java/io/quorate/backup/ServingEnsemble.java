@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The quorum that a restored server would join. Only the voters in that server's configuration are asked, never those
-/// that the backup names.
+/// The quorum that a restored server would join. Only the voters in that server's configuration are
+/// asked, never those that the backup names.
 ///
 /// @param replies empty if no quorum has a leader
 record ServingEnsemble(Map<ServerId, ElectionNotification> replies) {
@@ -39,7 +39,10 @@ record ServingEnsemble(Map<ServerId, ElectionNotification> replies) {
         }
         for (ServerEntry member : server.servers()) {
             try {
-                return ConfigReader.of(new ServerId(member.id()), server.entries(), server.flags().properties());
+                return ConfigReader.of(
+                        new ServerId(member.id()),
+                        server.entries(),
+                        server.flags().properties());
             } catch (InvalidConfigException ignored) {
                 // The client port may be that of another member.
             }
@@ -81,10 +84,14 @@ record ServingEnsemble(Map<ServerId, ElectionNotification> replies) {
     }
 
     String note() {
-        return "The ensemble already serves restored data (" + names() + "). This server will join it, and get its current state.";
+        return "The ensemble already serves restored data (" + names()
+                + "). This server will join it, and get its current state.";
     }
 
     private String names() {
-        return replies.keySet().stream().sorted().map(server -> "server " + server).collect(Collectors.joining(", "));
+        return replies.keySet().stream()
+                .sorted()
+                .map(server -> "server " + server)
+                .collect(Collectors.joining(", "));
     }
 }

@@ -64,7 +64,8 @@ record Contact(
         }
     }
 
-    /// Adds the conditions if they explain why the server does not serve. A dedicated leader is identified later.
+    /// Adds the conditions if they explain why the server does not serve. A dedicated leader is
+    /// identified later.
     private static RunningServer withRejoining(RunningServer server, ServerSessions sessions) {
         RunningServer asked = server.isLooking() ? CONDITIONS.ask(server, sessions.probe()) : server;
         return ConditionQuery.reports(asked, ConditionKind.REJOINING) && !asked.isDedicatedLeader() ? asked : server;

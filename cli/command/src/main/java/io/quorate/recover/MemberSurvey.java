@@ -1,7 +1,5 @@
 package io.quorate.recover;
 
-import io.quorate.zab.quorum.EnsembleConfig;
-import java.util.function.Predicate;
 import io.quorate.command.CommandException;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
@@ -21,6 +19,7 @@ import io.quorate.transport.election.ElectionPort;
 import io.quorate.transport.election.ElectionSettings;
 import io.quorate.transport.tls.UnusableKeysException;
 import io.quorate.zab.quorum.Configurations;
+import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.Member;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -31,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Asks the other members for their state, on their election ports.
@@ -81,21 +81,27 @@ public final class MemberSurvey {
             return List.of();
         }
         ServerConfig.Membership membership = config.membership();
-        return new MemberSurvey(membership, server -> !server.equals(membership.self()), membership.connectTimeoutMillis()).ask(security(config), lost);
+        return new MemberSurvey(
+                        membership, server -> !server.equals(membership.self()), membership.connectTimeoutMillis())
+                .ask(security(config), lost);
     }
 
     /// The replies of the voters that lead or follow, if they are a quorum; otherwise empty.
     ///
     /// @param stopped servers that need not be asked
     /// @throws CommandException if a quorum accepts connections, but the keys or the login to ask it are unusable
-    public static Map<ServerId, ElectionNotification> servingQuorum(ServerConfig config, Set<ServerId> stopped) throws InterruptedException {
+    public static Map<ServerId, ElectionNotification> servingQuorum(ServerConfig config, Set<ServerId> stopped)
+            throws InterruptedException {
         ServerConfig.Membership membership = config.membership();
         EnsembleConfig ensemble = membership.configurations().current();
-        List<ServerId> voters = ensemble.voterIds().stream().filter(voter -> !stopped.contains(voter)).toList();
+        List<ServerId> voters = ensemble.voterIds().stream()
+                .filter(voter -> !stopped.contains(voter))
+                .toList();
         if (membership.standalone() || !ensemble.isQuorum(voters)) {
             return Map.of();
         }
-        var survey = new MemberSurvey(membership, voters::contains, Math.min(membership.connectTimeoutMillis(), BRIEF_TIMEOUT_MILLIS));
+        var survey = new MemberSurvey(
+                membership, voters::contains, Math.min(membership.connectTimeoutMillis(), BRIEF_TIMEOUT_MILLIS));
         List<Boolean> reachable = Concurrently.ask(voters, survey::isReachable);
         survey.addresses.keySet().removeIf(voter -> !reachable.get(voters.indexOf(voter)));
         if (!ensemble.isQuorum(survey.addresses.keySet())) {

@@ -29,7 +29,9 @@ final class ServingEnsembleTest {
 
     /// Returns a moment before the end of the backup.
     private Zxid writeAndBackUp(ThreeServers servers) throws Exception {
-        String _ = Tool.backup(directory.resolve("backup"), "--server", servers.start().address()).succeeded();
+        String _ = Tool.backup(
+                        directory.resolve("backup"), "--server", servers.start().address())
+                .succeeded();
         ZooKeeper client = servers.connect();
         var stat = new Stat();
         try {
@@ -37,7 +39,8 @@ final class ServingEnsembleTest {
         } finally {
             client.close();
         }
-        String _ = Tool.backup(directory.resolve("backup"), "--server", servers.address()).succeeded();
+        String _ = Tool.backup(directory.resolve("backup"), "--server", servers.address())
+                .succeeded();
         return new Zxid(stat.getCzxid());
     }
 
@@ -57,7 +60,8 @@ final class ServingEnsembleTest {
             servers.stop(1);
             servers.awaitInSync();
 
-            assertThat(restore(servers, 1, "end")).contains(WARNING, "discard", "empty data directory", "stop all servers");
+            assertThat(restore(servers, 1, "end"))
+                    .contains(WARNING, "discard", "empty data directory", "stop all servers");
             assertThat(Tool.load(servers.data(1), servers.log(1)).find("/app")).isNotNull();
             Files.delete(servers.data(1).resolve("myid"));
             assertThat(restore(servers, 1, "end")).contains(WARNING);

@@ -18,7 +18,8 @@ import java.util.function.BiConsumer;
 /// leader, so this leader first proves that there is none: a quorum without the server answers a new ping.
 public final class Admissions {
     /// @param pingsSent the number of pings that each learner had been sent before
-    private record Waiting(Learner learner, PeerMessage.LearnerInfo info, long sinceNanos, Map<LinkId, Long> pingsSent) {
+    private record Waiting(
+            Learner learner, PeerMessage.LearnerInfo info, long sinceNanos, Map<LinkId, Long> pingsSent) {
         boolean isConfirmedBy(Learner other) {
             return other.pingsAnswered() > pingsSent.getOrDefault(other.link(), 0L);
         }
@@ -60,7 +61,8 @@ public final class Admissions {
         if (askedAtNanos.putIfAbsent(server, clock.nowNanos()) == null) {
             outbox.warn(
                     ("Server %s has lost its data. It is synchronized once the other voters have confirmed this leader."
-                                    + " If a voter is down, that can take twice initLimit. Stop no other voter until then")
+                                    + " If a voter is down, that can take twice initLimit."
+                                    + " Stop no other voter until then")
                             .formatted(server));
         }
         return true;
@@ -80,16 +82,18 @@ public final class Admissions {
         }
     }
 
-    /// A server whose accepted epoch is gone or old may have lost its promise to a candidate that is not connected
-    /// here. Unless that is ruled out, the server waits: the candidate gives up after `initLimit` in each of the two
-    /// phases in which it could still use the promise.
+    /// A server whose accepted epoch is gone or old may have lost its promise to a candidate that is
+    /// not connected here. Unless that is ruled out, the server waits: the candidate gives up after
+    /// `initLimit` in each of the two phases in which it could still use the promise.
     private boolean isConfirmed(Waiting each) {
         long waitedNanos =
                 clock.nowNanos() - askedAtNanos.getOrDefault(each.info().server(), clock.nowNanos());
         return proposals.isQuorumWith(each::isConfirmedBy)
                 && !proposals.early().mayBeAhead(each.learner())
                 && ((each.info().acceptedEpoch() > 0 && !each.info().report().outdated())
-                        || membership.configurations().voterIds().stream().allMatch(voter -> isPresent(voter, each) || rivals.rulesOut(voter, each.sinceNanos(), each::isConfirmedBy))
+                        || membership.configurations().voterIds().stream()
+                                .allMatch(voter -> isPresent(voter, each)
+                                        || rivals.rulesOut(voter, each.sinceNanos(), each::isConfirmedBy))
                         || waitedNanos >= 2 * clock.ticksNanos(settings.initLimitTicks()));
     }
 

@@ -354,8 +354,8 @@ public final class Learner {
         return pingsAnswered < MIN_PINGS ? 0 : minRoundTripNanos;
     }
 
-    /// When a ping was sent that the learner has answered, so it still followed after that time. `Long.MIN_VALUE` before
-    /// the first reply.
+    /// When a ping was sent that the learner has answered, so it still followed afterwards.
+    /// `Long.MIN_VALUE` before the first reply.
     long followedAtNanos() {
         return followedAtNanos;
     }

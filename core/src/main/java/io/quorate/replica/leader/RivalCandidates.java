@@ -7,15 +7,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// Proves that an absent voter has no promise from a rejoining server that it could still use to become the leader.
+/// Proves that an absent voter has no promise from a rejoining server that it could still use to
+/// become the leader.
 ///
-/// A candidate asks for promises only after a quorum has sent it FOLLOWERINFO, on connections that it has accepted
-/// during the same attempt to lead. A server connects to one leader at a time. So while a quorum stays connected to this
-/// leader, no attempt that began later gets a promise. An attempt that began earlier is over if the candidate has
-/// followed this leader since, or if its discovery has timed out.
+/// A candidate asks for promises only after a quorum has sent it FOLLOWERINFO, on connections that
+/// it has accepted during the same attempt to lead. A server connects to one leader at a time. So
+/// while a quorum stays with this leader, no attempt that began later gets a promise. An attempt
+/// that began earlier is over if the candidate has followed this leader since, or if its discovery
+/// has timed out.
 final class RivalCandidates {
-    /// Discovery has three steps of at most `initLimit` until it has its promises. The fourth is a margin: ZooKeeper
-    /// opens its port before the first step.
+    /// Discovery has three steps of at most `initLimit` until it has its promises. The fourth is a
+    /// margin: ZooKeeper opens its port before the first step.
     private static final int DISCOVERY_INIT_LIMITS = 4;
 
     private record Connection(Learner learner, long sinceNanos) {}
@@ -37,8 +39,10 @@ final class RivalCandidates {
     }
 
     void onLearnerInfo(ServerId server, Learner learner) {
-        connections.entrySet().removeIf(each -> !configurations.isVoter(each.getKey())
-                && !proposals.learners().contains(each.getValue().learner()));
+        connections
+                .entrySet()
+                .removeIf(each -> !configurations.isVoter(each.getKey())
+                        && !proposals.learners().contains(each.getValue().learner()));
         connections.put(server, new Connection(learner, context.clock().nowNanos()));
     }
 
@@ -55,12 +59,16 @@ final class RivalCandidates {
     ///
     /// @param stillFollows whether a learner has answered a ping that was sent after `askedNanos`
     boolean rulesOut(ServerId voter, long askedNanos, Predicate<Learner> stillFollows) {
-        long discoveryNanos = DISCOVERY_INIT_LIMITS * context.clock().ticksNanos(context.settings().initLimitTicks());
+        long discoveryNanos = DISCOVERY_INIT_LIMITS
+                * context.clock().ticksNanos(context.settings().initLimitTicks());
         Connection last = connections.get(voter);
-        long earliestAttemptNanos = Math.max(askedNanos - discoveryNanos, last == null ? Long.MIN_VALUE : last.learner().followedAtNanos());
+        long earliestAttemptNanos = Math.max(
+                askedNanos - discoveryNanos,
+                last == null ? Long.MIN_VALUE : last.learner().followedAtNanos());
         return !configurations.isChanging()
                 && configuredAtNanos < earliestAttemptNanos
-                && proposals.isQuorumWith(learner -> stillFollows.test(learner) && hasConnectedBefore(learner, earliestAttemptNanos));
+                && proposals.isQuorumWith(
+                        learner -> stillFollows.test(learner) && hasConnectedBefore(learner, earliestAttemptNanos));
     }
 
     private boolean hasConnectedBefore(Learner learner, long nanos) {

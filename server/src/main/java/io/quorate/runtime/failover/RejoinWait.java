@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The first step of a shutdown: the server keeps serving while a voter without data needs it to get the data. This
-/// server's disk may be the next one to be replaced. The step precedes the handover, which would restart the transfer.
+/// The first step of a shutdown: the server keeps serving while a voter without data needs it to
+/// get the data. This server's disk may be the next one to be replaced. The step precedes the
+/// handover, which would restart the transfer.
 public final class RejoinWait {
     private static final Logger LOG = LoggerFactory.getLogger(RejoinWait.class);
 
@@ -29,7 +30,11 @@ public final class RejoinWait {
     /// What this server knows at one time.
     ///
     /// @param reports the last report of each server that is connected to the election port
-    public record View(Status status, Map<ServerId, PeerReport> reports, @Nullable Impasse impasse, boolean isDiskStalled) {}
+    public record View(
+            Status status,
+            Map<ServerId, PeerReport> reports,
+            @Nullable Impasse impasse,
+            boolean isDiskStalled) {}
 
     private final ServerId self;
     private final Supplier<View> view;
@@ -73,7 +78,8 @@ public final class RejoinWait {
         if (hasDataToGive(now) && !isSpare(status)) {
             List<ServerId> missing = outOfSync(status);
             starting.addAll(RunningVoters.among(status.config().members().values().stream()
-                    .filter(member -> missing.contains(member.server()) && !now.reports().containsKey(member.server()))
+                    .filter(member ->
+                            missing.contains(member.server()) && !now.reports().containsKey(member.server()))
                     .toList()));
         }
     }
@@ -83,12 +89,16 @@ public final class RejoinWait {
         starting.removeAll(now.reports().keySet());
         List<ServerId> missing = outOfSync(status);
         missing.stream().filter(voter -> lacksData(now.reports().get(voter))).forEach(copying::add);
-        boolean isNeeded = hasDataToGive(now) && (status.state() == ServerState.LEADING || !isSpare(status)) && mayHaveLeader(now);
+        boolean isNeeded =
+                hasDataToGive(now) && (status.state() == ServerState.LEADING || !isSpare(status)) && mayHaveLeader(now);
         List<ServerId> next = missing.stream()
                 .filter(voter -> isNeeded && (starting.contains(voter) || isCopying(voter, now)))
                 .toList();
         if (!awaited.containsAll(next)) {
-            LOG.info("Waiting to stop for up to {} ms, so that {} can get the data", timeout.toMillis(), StopVerdict.names(next));
+            LOG.info(
+                    "Waiting to stop for up to {} ms, so that {} can get the data",
+                    timeout.toMillis(),
+                    StopVerdict.names(next));
         }
         awaited = next;
     }
@@ -96,7 +106,8 @@ public final class RejoinWait {
     /// A leader also waits until the voter is in sync, so that it can hand over.
     private boolean isCopying(ServerId voter, View now) {
         PeerReport report = now.reports().get(voter);
-        return lacksData(report) || (report != null && copying.contains(voter) && now.status().state() == ServerState.LEADING);
+        return lacksData(report)
+                || (report != null && copying.contains(voter) && now.status().state() == ServerState.LEADING);
     }
 
     /// An empty server does not know at first that it is rejoining.
@@ -110,7 +121,10 @@ public final class RejoinWait {
 
     private boolean hasDataToGive(View now) {
         Status status = now.status();
-        return status.config().isVoter(self) && status.epoch() > 0 && status.rejoining().reason() == Rejoin.NONE && !now.isDiskStalled();
+        return status.config().isVoter(self)
+                && status.epoch() > 0
+                && status.rejoining().reason() == Rejoin.NONE
+                && !now.isDiskStalled();
     }
 
     private boolean isSpare(Status status) {
@@ -123,7 +137,8 @@ public final class RejoinWait {
                 .toList();
     }
 
-    /// Whether the running voters can keep or elect a leader: with a quorum that may vote, or by a roll call of all.
+    /// Whether the running voters can keep or elect a leader: with a quorum that may vote, or by a
+    /// roll call of all.
     private boolean mayHaveLeader(View now) {
         Impasse impasse = now.impasse();
         if (impasse != null && impasse.cause() != Impasse.Cause.ABSENT_VOTERS) {
@@ -133,9 +148,12 @@ public final class RejoinWait {
         running.addAll(now.reports().keySet());
         running.addAll(now.status().inSync());
         running.add(self);
-        List<ServerId> voting = running.stream().distinct()
-                .filter(voter -> !now.reports().getOrDefault(voter, PeerReport.NONE).rejoining())
+        List<ServerId> voting = running.stream()
+                .distinct()
+                .filter(voter ->
+                        !now.reports().getOrDefault(voter, PeerReport.NONE).rejoining())
                 .toList();
-        return running.containsAll(now.status().config().voterIds()) || now.status().config().isQuorum(voting);
+        return running.containsAll(now.status().config().voterIds())
+                || now.status().config().isQuorum(voting);
     }
 }

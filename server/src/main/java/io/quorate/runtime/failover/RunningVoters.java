@@ -29,14 +29,18 @@ final class RunningVoters {
         for (Member voter : voters) {
             for (PeerAddress address : voter.addresses()) {
                 // The resolution of a name has no timeout.
-                probes.add(Thread.ofPlatform().daemon().name("probe " + address.host()).start(() -> {
-                    if (isOpen(address)) {
-                        running.add(voter.server());
-                    }
-                }));
+                probes.add(Thread.ofPlatform()
+                        .daemon()
+                        .name("probe " + address.host())
+                        .start(() -> {
+                            if (isOpen(address)) {
+                                running.add(voter.server());
+                            }
+                        }));
             }
         }
-        long deadlineNanos = System.nanoTime() + Duration.ofMillis(TIMEOUT_MILLIS + 2L * PROXY_MILLIS).toNanos();
+        long deadlineNanos = System.nanoTime()
+                + Duration.ofMillis(TIMEOUT_MILLIS + 2L * PROXY_MILLIS).toNanos();
         for (Thread probe : probes) {
             probe.join(Duration.ofNanos(deadlineNanos - System.nanoTime()));
         }

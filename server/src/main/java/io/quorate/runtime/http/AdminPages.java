@@ -157,7 +157,9 @@ final class AdminPages implements WebHandler {
     }
 
     private static WebResponse probeResponse(boolean healthy, String word, String advice) {
-        return healthy ? WebResponse.text(200, TEXT, word + "\n") : WebResponse.text(503, TEXT, "not " + word + "\n" + advice);
+        return healthy
+                ? WebResponse.text(200, TEXT, word + "\n")
+                : WebResponse.text(503, TEXT, "not " + word + "\n" + advice);
     }
 
     private static WebResponse notAllowed(String allowed) {

@@ -28,7 +28,8 @@ record CanStopPage(ServerStats stats) {
         }
         // A stalled disk may block the replica thread, and its last status is then outdated.
         List<ServerId> inSync = stats.diskCondition().isStalled() ? List.of() : status.inSync();
-        StopVerdict verdict = StopVerdict.of(status.config(), inSync, server).withRejoining(status.rejoining().servers());
+        StopVerdict verdict = StopVerdict.of(status.config(), inSync, server)
+                .withRejoining(status.rejoining().servers());
         Fields fields = new Fields()
                 .with("verdict", verdict.answer().name().toLowerCase(Locale.ROOT))
                 .with("reason", verdict.reason())

@@ -1,12 +1,12 @@
 package io.quorate.runtime.http;
 
-import io.quorate.replica.Rejoin;
 import io.quorate.admin.Fields;
 import io.quorate.admin.Json;
 import io.quorate.admin.Mode;
 import io.quorate.admin.ServerStats;
 import io.quorate.admin.conditions.ConditionJson;
 import io.quorate.protocol.peer.ServerState;
+import io.quorate.replica.Rejoin;
 import io.quorate.replica.Status;
 import java.util.ArrayList;
 import java.util.List;

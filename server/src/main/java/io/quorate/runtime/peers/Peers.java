@@ -1,12 +1,11 @@
 package io.quorate.runtime.peers;
 
-import java.util.concurrent.ConcurrentHashMap;
-import io.quorate.protocol.peer.PeerReport;
 import io.quorate.admin.RecentEvents;
 import io.quorate.model.HostPort;
 import io.quorate.model.Invariant;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.PeerReport;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.GuardSettings;
@@ -39,6 +38,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -101,11 +101,11 @@ public final class Peers {
                 event -> {
                     if (event instanceof Event.PeerLost(ServerId peer)) {
                         reports.remove(peer);
-recentEvents.onPeerLost(peer);
+                        recentEvents.onPeerLost(peer);
                     } else if (event instanceof Event.NotificationReceived(ServerId peer, var notification)
                             && !peer.equals(membership.self())) {
                         reports.put(peer, notification.report());
-recentEvents.onPeerMessage(peer);
+                        recentEvents.onPeerMessage(peer);
                     }
                     inbox.post(event);
                 });

@@ -157,8 +157,8 @@ final class ElectionPeer {
         write(kept);
     }
 
-    /// A peer with a smaller id has sent its hello, so this server dials back. A non-member gets one attempt for each
-    /// hello.
+    /// A peer with a smaller id has sent its hello, so this server dials back. A non-member gets
+    /// one attempt for each hello.
     void dialBack(List<InetSocketAddress> addresses) {
         disconnect();
         helloAddresses = addresses;
@@ -231,7 +231,13 @@ final class ElectionPeer {
         int limitMillis = port.settings().connectTimeoutMillis();
         List<PeerDialer.SetupStep> setupSteps =
                 List.of(port.security().encryption()::onDialed, (dialed, ignored) -> sendHello(dialed));
-        dialer = new PeerDialer(loop, setupSteps, PeerDialer.RetryPolicy.ONE, limitMillis, this::onConnected, reason -> onDialFailed(addresses, reason));
+        dialer = new PeerDialer(
+                loop,
+                setupSteps,
+                PeerDialer.RetryPolicy.ONE,
+                limitMillis,
+                this::onConnected,
+                reason -> onDialFailed(addresses, reason));
         dialer.start(addresses);
     }
 
@@ -241,7 +247,12 @@ final class ElectionPeer {
             LOG.debug("Could not reach server {} at {} for elections: {}", peer, addresses, reason);
             dialLater();
         } else {
-            port.warnings().log("Server {} is not in the configuration, and cannot be reached at {}: {}", peer, addresses, reason);
+            port.warnings()
+                    .log(
+                            "Server {} is not in the configuration, and cannot be reached at {}: {}",
+                            peer,
+                            addresses,
+                            reason);
             port.disconnected(peer);
         }
     }

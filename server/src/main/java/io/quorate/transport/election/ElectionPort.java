@@ -117,9 +117,9 @@ public final class ElectionPort implements AutoCloseable {
         EventLoops.execute(loop, () -> peers.values().forEach(ElectionPeer::closeIfListenerIsClosed));
     }
 
-    /// Sets the servers and their election addresses. Any other server is dialed only in reply to its hello.
-    /// A removed server keeps its connection. A server that has moved may not know it yet, so its old address is
-    /// tried too, unless another server has that address now.
+    /// Sets the servers and their election addresses. Any other server is dialed only in reply to
+    /// its hello. A removed server keeps its connection. A server that has moved may not know it
+    /// yet, so its old address is tried too, unless another server has that address now.
     public void setMembers(Map<ServerId, List<InetSocketAddress>> addresses) {
         Map<ServerId, List<InetSocketAddress>> copy = Map.copyOf(addresses);
         EventLoops.execute(loop, () -> {
@@ -215,8 +215,8 @@ public final class ElectionPort implements AutoCloseable {
         return null;
     }
 
-    /// As in ZooKeeper, a non-member is dialed too: it must find the leader before it can be added. With TLS or SASL,
-    /// its hello arrives here only after it has authenticated.
+    /// As in ZooKeeper, a non-member is dialed too: it must find the leader before it can be added.
+    /// With TLS or SASL, its hello arrives here only after it has authenticated.
     private void dialBack(ElectionCodec.Hello from, Channel channel) {
         if (from.addresses().isEmpty() && !members.containsKey(from.server())) {
             warnings.log(
@@ -227,7 +227,10 @@ public final class ElectionPort implements AutoCloseable {
             return;
         }
         peerOf(from.server())
-                .dialBack(from.addresses().stream().limit(MAX_HELLO_ADDRESSES).map(ElectionPort::parsed).toList());
+                .dialBack(from.addresses().stream()
+                        .limit(MAX_HELLO_ADDRESSES)
+                        .map(ElectionPort::parsed)
+                        .toList());
     }
 
     private boolean hasRoomFor(ServerId nonMember) {

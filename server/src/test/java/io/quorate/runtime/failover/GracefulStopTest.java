@@ -1,6 +1,5 @@
 package io.quorate.runtime.failover;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.CapturedLog;
@@ -16,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -136,12 +136,18 @@ final class GracefulStopTest {
     @Tag("long")
     void dataSurvivesIfEachServerIsEmptiedAsSoonAsTheLastHasStarted() throws Exception {
         try (var ensemble = new InProcessEnsemble(directory)) {
-            List<Member> all = List.of(ensemble.followers().getFirst(), ensemble.leader(), ensemble.followers().getLast());
+            List<Member> all = List.of(
+                    ensemble.followers().getFirst(),
+                    ensemble.leader(),
+                    ensemble.followers().getLast());
             assertThat(versionAfterWrite(all.getFirst())).isEqualTo(1);
             for (Member member : all) {
                 member.restartEmpty();
             }
-            Eventually.holds("all serve", () -> all.stream().allMatch(member -> member.server().status().serving()));
+            Eventually.holds(
+                    "all serve",
+                    () -> all.stream()
+                            .allMatch(member -> member.server().status().serving()));
             assertThat(versionAfterWrite(all.getFirst())).isEqualTo(2);
         }
     }

@@ -28,8 +28,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Server 1 is told to stop. Each voter is a letter: in `s`ync, `i`ntact but not in sync, `r`ejoining, `e`mpty without
-/// knowing of a loss, `z`ooKeeper, `d`own, or with an `o`pen port but without a notification yet.
+/// Server 1 is told to stop. Each voter is a letter: in `s`ync, `i`ntact but not in sync,
+/// `r`ejoining, `e`mpty without knowing of a loss, `z`ooKeeper, `d`own, or with an `o`pen port but
+/// without a notification yet.
 final class RejoinWaitTest {
     private static final ServerId SELF = new ServerId(1);
 
@@ -69,8 +70,10 @@ final class RejoinWaitTest {
     void aStalledDiskOrAWaitForTheOperatorEndsTheWait() throws Exception {
         RejoinWait.View view = view("irr", ServerState.LOOKING);
         var impasse = new Impasse(Impasse.Cause.DAMAGED_FILES, List.of(new ServerId(2)), SELF, Zxid.ZERO);
-        assertThat(timesOut(new RejoinWait.View(view.status(), view.reports(), impasse, false))).isFalse();
-        assertThat(timesOut(new RejoinWait.View(view.status(), view.reports(), null, true))).isFalse();
+        assertThat(timesOut(new RejoinWait.View(view.status(), view.reports(), impasse, false)))
+                .isFalse();
+        assertThat(timesOut(new RejoinWait.View(view.status(), view.reports(), null, true)))
+                .isFalse();
     }
 
     private static boolean timesOut(RejoinWait.View view) {
@@ -101,12 +104,38 @@ final class RejoinWaitTest {
         }
         Status any = FixedServerStats.LOOKING;
         var rejoining = new Rejoining(voters.startsWith("r") ? Rejoin.OUTDATED : Rejoin.NONE, List.of(), false);
-        var status = new Status(state, any.phase(), false, false, false, null, null, 1, any.zxid(), any.counts(), any.learners(), 0, ConfigLines.parse(lines + "version=0"), any.pastDigests(), false, inSync, rejoining, any.memory());
+        var status = new Status(
+                state,
+                any.phase(),
+                false,
+                false,
+                false,
+                null,
+                null,
+                1,
+                any.zxid(),
+                any.counts(),
+                any.learners(),
+                0,
+                ConfigLines.parse(lines + "version=0"),
+                any.pastDigests(),
+                false,
+                inSync,
+                rejoining,
+                any.memory());
         return new RejoinWait.View(status, reports, null, false);
     }
 
     private static PeerReport report(char kind) {
-        var history = new HistorySummary(new HistorySummary.Origin(1, 1), kind == 'e' ? 0 : 1, Zxid.ZERO, Zxid.ZERO, kind != 'r', false, true, false);
+        var history = new HistorySummary(
+                new HistorySummary.Origin(1, 1),
+                kind == 'e' ? 0 : 1,
+                Zxid.ZERO,
+                Zxid.ZERO,
+                kind != 'r',
+                false,
+                true,
+                false);
         return new PeerReport(kind == 'r', 0, 0, 0, 0, List.of()).with(false, null, history);
     }
 }

@@ -295,9 +295,12 @@ final class ElectionPortTest {
         }
 
         ServerSocket one = opened.add(Loopback.listen());
-        assertThat(peer(hello(1, "127.0.0.1:" + one.getLocalPort())).isClosedSilently()).isTrue();
+        assertThat(peer(hello(1, "127.0.0.1:" + one.getLocalPort())).isClosedSilently())
+                .isTrue();
         peer(hello(100), framed(notification(2)));
-        assertThat(mailbox.nextNotification().notification()).as("a connected one may reconnect").isEqualTo(notification(2));
+        assertThat(mailbox.nextNotification().notification())
+                .as("a connected one may reconnect")
+                .isEqualTo(notification(2));
         one.setSoTimeout(1);
         assertThatThrownBy(one::accept).isInstanceOf(IOException.class);
     }

@@ -9,6 +9,7 @@ import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.quorate.model.ServerId;
 import io.quorate.transport.PeerDialer;
+import io.quorate.transport.tls.Encryption;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -269,7 +270,11 @@ final class ElectionPeer {
         connected.config().setOption(ChannelOption.SO_KEEPALIVE, port.settings().keepAlive());
         if (peer.compareTo(port.settings().self()) > 0) {
             // The peer dials back. If it does not, the hello is sent again.
-            var unused = connected.close();
+            if (!Encryption.isOn(connected)) {
+                var unused = connected.close();
+            } else {
+                connected.pipeline().addLast(new AwaitedClose(port.settings().connectTimeoutMillis()));
+            }
             dialLater();
         } else {
             connected.pipeline().addLast(new ElectionConnection(port, connected, this));

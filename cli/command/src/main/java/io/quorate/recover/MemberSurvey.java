@@ -38,7 +38,8 @@ import java.util.stream.Stream;
 /// Those ports are in every configuration, are open between the servers, and reply without a leader, also on
 /// ZooKeeper. The question comes from an id that is no member, so it counts as no vote.
 public final class MemberSurvey {
-    private static final int FORMAT_WITH_CONFIG = 2;
+    /// An empty configuration ends ZooKeeper's election thread if `standaloneEnabled=false`.
+    private static final int FORMAT_WITHOUT_CONFIG = 1;
 
     /// Limits `cnxTimeout` where the members are expected to be down.
     private static final int BRIEF_TIMEOUT_MILLIS = 2_000;
@@ -146,7 +147,7 @@ public final class MemberSurvey {
         var vote = new Vote(asker, Zxid.UNKNOWN, 0, 0);
         // A looking server limits its replies to non-members, so the question is repeated.
         for (int tries = 0; tries < 4; tries++) {
-            port.notify(server, new ElectionNotification(ServerState.LOOKING, vote, FORMAT_WITH_CONFIG, ""));
+            port.notify(server, new ElectionNotification(ServerState.LOOKING, vote, FORMAT_WITHOUT_CONFIG, ""));
             try {
                 return MemberState.of(server, replyOf(server).get(timeoutMillis / 2, TimeUnit.MILLISECONDS));
             } catch (TimeoutException ignored) {

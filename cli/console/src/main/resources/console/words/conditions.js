@@ -146,6 +146,12 @@ export const CONDITIONS = {
     '服务器 %s 的写入属于不同的历史。请停止持有所需数据的服务器，在其上运行 quorate recover ZOO_CFG --keep-members，然后启动它。其他历史的文件会保留，但不再对外提供。',
   'The newest data is in damaged files. To go on from what can be read, %s':
     '最新的数据位于损坏的文件中。要从仍可读取的部分继续，请%s',
+  'Servers that have acknowledged writes without the ensemble do not join it: %s.':
+    '以下服务器曾脱离集群确认过写入，因此不会加入集群：%s。',
+  "Choose which data to keep. To keep the ensemble's data, stop the waiting servers (%s), move their version-2 aside, and start them. To keep the data of a waiting voter, do that on all other servers.":
+    '请选择保留哪份数据。要保留集群的数据，请停止等待中的服务器（%s），移走其 version-2，然后启动。要保留某台等待中的投票服务器的数据，请对其余所有服务器执行同样的操作。',
+  "This server's znodes differ from its last leader's, so it does not lead. Start the other voters. To let it lead with what its files contain, restart it.":
+    '本服务器的 znode 与上一任 leader 不一致，因此不担任 leader。请启动其他投票服务器。要让它以文件中的数据担任 leader，请重启它。',
   'No voter has a history with which it may lead. Bring the data directories back, or %s':
     '没有投票服务器持有可用于担任 leader 的历史。请恢复数据目录，或%s',
   'stop server %s, run quorate recover ZOO_CFG --keep-members --allow-empty there, and start it. The ensemble then has no znodes.':

@@ -3,6 +3,9 @@
 export const ELECTIONS = {
   'round %d: is not a candidate, and asks the other servers for the leader': '第 %s 轮：本服务器不是候选者，正在询问其他服务器谁是 leader',
   'round %d: votes for itself (history up to zxid %s of epoch %d)': '第 %s 轮：投票给自己（历史到 zxid %s，epoch %s）',
+  "has run alone, or was restored or recovered: first compares its history with the others'":
+    '曾单独运行，或执行过 restore、recover：先与其他服务器比较历史',
+  'leader %s lacks the writes that this server has acknowledged alone': 'leader %s 缺少本服务器单独确认过的写入',
   'may have lost data, and does not vote: waits for the others to elect a leader':
     '可能丢失了数据，不参与投票：等待其他服务器选出 leader',
   '%s is the leader, according to %s': '服务器 %s 是 leader，依据：%s',

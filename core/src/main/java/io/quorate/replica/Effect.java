@@ -8,6 +8,7 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.Fork;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.peer.ServerState;
@@ -113,6 +114,13 @@ public sealed interface Effect {
     /// Persist the roster. There is no completion event.
     record SaveRoster(Roster roster) implements StorageCommand {}
 
+    /// Persist the record of the latest fork. There is no completion event.
+    record SaveFork(Fork fork) implements StorageCommand {}
+
+    /// Forget the epochs of a fork whose files are set aside: the current epoch becomes 0. The result is
+    /// {@link Event.EpochsSaved}.
+    record ResetEpochs(long acceptedEpoch) implements StorageCommand {}
+
     /// Persist that this server is rejoining, or with {@link Rejoin#NONE} that it no longer is. With
     /// {@link Rejoin#DAMAGED}, also set the unusable files aside. There is no completion event: a later
     /// command never becomes durable before this one.
@@ -128,7 +136,7 @@ public sealed interface Effect {
     /// Replace all data on disk with `tree`.
     record InstallSnapshot(Tree tree) implements StorageCommand {}
 
-    /// Replace all data on disk with `tree` for an operator's restore. The old files are moved aside, not deleted.
+    /// Replace all data on disk with `tree`, and keep the old files until the operator deletes them.
     record ReplaceState(Tree tree) implements StorageCommand {}
 
     /// Write a snapshot in the background and roll the log. All txns in `tree` are committed.

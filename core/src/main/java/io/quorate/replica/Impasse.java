@@ -4,10 +4,10 @@ import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import java.util.List;
 
-/// Why a quorum of running voters elects no leader. `quorate recover` on `survivor` ends the wait.
+/// Why running servers wait for the operator, instead of electing or following a leader.
 ///
 /// @param servers the voters that the cause is about, in ascending order
-/// @param survivor the voter with the best history among those that are present
+/// @param survivor the voter with the best history among those that are present, on which to run `quorate recover`
 /// @param last the end of that history; {@link Zxid#ZERO} if it has no txn that can be read
 public record Impasse(Cause cause, List<ServerId> servers, ServerId survivor, Zxid last) {
 
@@ -22,7 +22,13 @@ public record Impasse(Cause cause, List<ServerId> servers, ServerId survivor, Zx
         DAMAGED_FILES,
 
         /// No voter has a history with which it may lead.
-        NO_HISTORY
+        NO_HISTORY,
+
+        /// The `servers` have acknowledged writes alone, and the ensemble has a leader without these writes.
+        FORKED,
+
+        /// The tree of this server differs from that of its last leader, so it does not lead.
+        WRONG_TREE
     }
 
     public Impasse {

@@ -2,6 +2,7 @@ package io.quorate.replica;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.Fork;
 import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnDigest;
@@ -21,6 +22,7 @@ import java.util.Map;
 /// @param syncsLog false if a power failure may remove txns that were reported as flushed
 /// @param mayStartEmpty false if only the operator may begin a history: `db.autocreate=false`
 /// @param readable what can be read in damaged files
+/// @param fork that of the last {@link Effect.SaveFork}, or of a command
 public record Recovered(
         Tree tree,
         List<LoggedTxn> recent,
@@ -34,7 +36,8 @@ public record Recovered(
         Progress progress,
         boolean syncsLog,
         boolean mayStartEmpty,
-        ReadablePart readable) {
+        ReadablePart readable,
+        Fork fork) {
     public Recovered {
         peerTxnLimits = Map.copyOf(peerTxnLimits);
     }
@@ -70,7 +73,8 @@ public record Recovered(
                 Progress.NONE,
                 true,
                 mayVote,
-                ReadablePart.NONE);
+                ReadablePart.NONE,
+                Fork.NONE);
     }
 
     public boolean mayVote() {

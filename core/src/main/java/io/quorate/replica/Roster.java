@@ -10,7 +10,8 @@ import java.util.TreeSet;
 /// What a server remembers about its ensemble across restarts.
 ///
 /// @param recoveredEpoch the epoch with which the latest recovery began; 0 if there was none
-/// @param enrolledVoters the voters that have had a leader's history since then. One that comes back empty has lost it
+/// @param enrolledVoters the voters that have had a leader's history since then. One that comes back empty has
+/// lost it
 /// @param memoryLimits this server's memory limit in bytes, if it is in force. Release 0.3.0 saved those of the others
 /// @param historyId when the first leader of this history was elected, since 1970; 0 if unknown
 /// @param lastBackupMillis when the latest backup was taken, since 1970; 0 if none is known

@@ -200,15 +200,18 @@ final class HealingTest {
     }
 
     @Test
-    void aServerThatIsDeclaredNewVotes() {
+    void aMemberThatIsDeclaredNewStillRejoins() {
         ensemble.kill(3);
         lose(2, Loss.EMPTY);
         ensemble.server(2).disk.declaredNew = true;
 
         ensemble.start(2);
-        ensemble.passUntilServing(1, 2);
+        ensemble.pass(10_000);
 
-        assertThat(ensemble.leaderId()).isEqualTo(1);
+        assertThat(ensemble.status(2).rejoining().reason()).isEqualTo(Rejoin.EMPTY);
+        assertThat(ensemble.status(1).serving()).isFalse();
+        ensemble.start(3);
+        ensemble.passUntilServing(1, 2, 3);
     }
 
     @Test

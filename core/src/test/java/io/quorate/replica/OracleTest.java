@@ -49,6 +49,36 @@ class OracleTest {
     }
 
     @Test
+    void restoredServerLeadsAloneIfPermitted() {
+        restoreServer1(true);
+        ensemble.crash(2);
+
+        ensemble.start(1);
+
+        ensemble.await(() -> ensemble.leads(1), 20);
+    }
+
+    @Test
+    void restoredServerDoesNotUnseatALoneLeader() {
+        restoreServer1(false);
+        long epoch = ensemble.server(2).disk.recover().currentEpoch();
+
+        ensemble.start(1);
+        ensemble.awaitAllServing();
+
+        assertThat(ensemble.server(1).disk.recover().currentEpoch()).isEqualTo(epoch);
+    }
+
+    private void restoreServer1(boolean isPermitted) {
+        ensemble.guards = new GuardSettings(true, 0);
+        permit(isPermitted, !isPermitted);
+        ensemble.startServing();
+        ensemble.createMany(ensemble.connectedClient("c", 2), 1);
+        ensemble.crash(1);
+        ensemble.server(1).disk.restore();
+    }
+
+    @Test
     void serverWithoutPermissionDoesNotLeadAlone() {
         permit(false, false);
         ensemble.startServing();

@@ -3,6 +3,7 @@ package io.quorate.replica;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Requests;
+import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.Member;
 import io.quorate.zab.quorum.TestConfigs;
 import java.util.HashMap;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
 
 /// Executes the commands of one scenario on a {@link TestEnsemble}. `docs/zab.md` describes the commands.
 ///
@@ -23,6 +25,7 @@ final class ScenarioCommands {
     private static final int EPHEMERAL = 1;
 
     private final Map<Long, Runnable> copies = new HashMap<>();
+    private final Map<Long, EnsembleConfig> rewrittenConfigs = new HashMap<>();
     private final Map<String, TestClient> clients = new TreeMap<>();
     private final ScenarioTranscript transcript = new ScenarioTranscript();
     private TestEnsemble ensemble = new TestEnsemble(1, 1);
@@ -36,6 +39,7 @@ final class ScenarioCommands {
             case "start" -> forEachId(arguments, this::start);
             case "crash" -> forEachId(arguments, this::crash);
             case "wipe" -> forEachId(arguments, id -> ensemble.server(id).disk.wipe());
+            case "rewrite-config" -> rewriteConfig(Long.parseLong(arguments.get(0)), Long.parseLong(arguments.get(1)));
             case "copy" ->
                 forEachId(
                         arguments, id -> copies.put(id, ensemble.server(id).disk.copy()));
@@ -44,6 +48,8 @@ final class ScenarioCommands {
                         arguments, id -> Objects.requireNonNull(copies.get(id)).run());
             case "recover" ->
                 forEachId(arguments, id -> ensemble.server(id).disk.recoverIn(1000));
+            case "restore" ->
+                forEachId(arguments, id -> ensemble.server(id).disk.restore());
             case "isolate" -> forEachId(arguments, ensemble::isolate);
             case "freeze" -> forEachId(arguments, id -> ensemble.server(id).freeze());
             case "thaw" -> forEachId(arguments, id -> ensemble.server(id).thaw());
@@ -73,6 +79,7 @@ final class ScenarioCommands {
         int voters = Integer.parseInt(arguments.getFirst());
         int observers = arguments.contains("with-observer") ? 1 : 0;
         clients.clear();
+        rewrittenConfigs.clear();
         ensemble = new TestEnsemble(TestConfigs.withObservers(voters, observers), 1);
         ensemble.onEvent = transcript::onEvent;
         ensemble.onEffect = transcript::onEffect;
@@ -89,8 +96,14 @@ final class ScenarioCommands {
 
     /// A server that is not a member yet starts with a configuration that lists the members and itself.
     private void start(long id) {
-        boolean isMember = ensemble.config.member(new ServerId(id)) != null;
-        ensemble.start(id, isMember ? ensemble.config : TestConfigs.with(ensemble.config, id, Member.Role.PARTICIPANT));
+        EnsembleConfig members = rewrittenConfigs.getOrDefault(id, ensemble.config);
+        boolean isMember = members.member(new ServerId(id)) != null;
+        ensemble.start(id, isMember ? members : TestConfigs.with(members, id, Member.Role.PARTICIPANT));
+    }
+
+    private void rewriteConfig(long id, long source) {
+        ensemble.server(id).disk.deleteConfigurations();
+        rewrittenConfigs.put(id, ensemble.status(source).config().withVersion(0));
     }
 
     /// The process ends, so its peers and clients see their connections close.
@@ -113,14 +126,16 @@ final class ScenarioCommands {
             case "exists" -> client.send(Requests.exists(arguments.getFirst(), false));
             case "watch" -> client.watch(arguments.getFirst());
             case "sync" -> client.sync();
-            case "add-server" -> client.send(new Request.Reconfig(serverLine(arguments.getFirst()), null, null, -1));
+            case "add-server" -> client.send(new Request.Reconfig(serverLines(arguments), null, null, -1));
             case "remove-server" -> client.send(new Request.Reconfig(null, arguments.getFirst(), null, -1));
             default -> throw new IllegalArgumentException("unknown action of a client: " + action);
         }
     }
 
-    private static String serverLine(String id) {
-        return TestConfigs.serverLine(Long.parseLong(id), Member.Role.PARTICIPANT);
+    private static String serverLines(List<String> ids) {
+        return ids.stream()
+                .map(id -> TestConfigs.serverLine(Long.parseLong(id), Member.Role.PARTICIPANT))
+                .collect(Collectors.joining(","));
     }
 
     /// Connected clients keep their sessions alive with pings.

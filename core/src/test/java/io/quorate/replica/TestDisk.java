@@ -2,6 +2,7 @@ package io.quorate.replica;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.Fork;
 import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.tree.Tree;
@@ -25,6 +26,7 @@ final class TestDisk {
     Rejoin rejoin = Rejoin.NONE;
 
     Roster roster = Roster.EMPTY;
+    Fork fork = Fork.NONE;
     Progress progress = Progress.NONE;
     boolean syncsLog = true;
 
@@ -139,7 +141,17 @@ final class TestDisk {
         log.removeIf(txn -> txn.zxid().isAfter(zxid));
     }
 
-    /// Simulates `quorate recover`.
+    /// Simulates `quorate restore`, from a backup that has what this disk has.
+    void restore() {
+        Tree backup = tree().withZxid(Zxid.of(1000, last().counter()));
+        wipe();
+        base = backup;
+        acceptedEpoch = 1000;
+        currentEpoch = 1000;
+        fork = Fork.begin(Fork.Kind.RESTORE, 1000, backup.zxid().value());
+    }
+
+    /// Simulates `quorate recover` of release 0.5.0, which saves no fork.
     void recoverIn(long epoch) {
         base = tree().withZxid(Zxid.startOf(epoch));
         log.clear();
@@ -171,7 +183,8 @@ final class TestDisk {
                     progress,
                     true,
                     true,
-                    new Recovered.ReadablePart(last(), Long.MAX_VALUE));
+                    new Recovered.ReadablePart(last(), Long.MAX_VALUE),
+                    fork);
         }
         Rejoin reason = mayVote ? rejoin : Rejoin.EMPTY;
         return new Recovered(
@@ -187,7 +200,8 @@ final class TestDisk {
                 progress,
                 syncsLog,
                 mayVote,
-                Recovered.ReadablePart.NONE);
+                Recovered.ReadablePart.NONE,
+                fork);
     }
 
     private Tree tree() {
@@ -223,6 +237,15 @@ final class TestDisk {
             case Effect.SaveRoster(Roster saved) -> {
                 roster = saved;
                 yield null;
+            }
+            case Effect.SaveFork(Fork saved) -> {
+                fork = saved;
+                yield null;
+            }
+            case Effect.ResetEpochs(long accepted) -> {
+                acceptedEpoch = accepted;
+                currentEpoch = 0;
+                yield new Event.EpochsSaved(accepted, 0);
             }
             case Effect.SaveRejoin(Rejoin reason) -> {
                 if (reason == Rejoin.DAMAGED) {

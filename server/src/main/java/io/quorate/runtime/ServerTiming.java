@@ -4,8 +4,8 @@ import java.time.Duration;
 
 /// The timeouts and intervals of a server that no key sets.
 ///
-/// @param rejoinTimeout how long a stopping server waits for a voter that has no data. With the next two timeouts, the
-///     default stays below the 10 s after which Docker sends KILL
+/// @param rejoinTimeout how long a stopping server waits for a voter that has no data. With the next two
+/// timeouts, the     default stays below the 10 s after which Docker sends KILL
 /// @param handOverTimeout how long a stopping leader waits for its successor. The default allows for a follower that
 ///     runs ZooKeeper, which joins the successor only after an election
 /// @param replyTimeout how long a stopping server waits for replies. The default allows for a quick election, if the

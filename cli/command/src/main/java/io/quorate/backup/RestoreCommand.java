@@ -1,5 +1,7 @@
 package io.quorate.backup;
 
+import static io.quorate.runtime.survivor.RestoredDirectory.epochAbove;
+
 import io.quorate.command.CommandException;
 import io.quorate.command.PointInTime;
 import io.quorate.command.Progress;
@@ -32,10 +34,6 @@ import picocli.CommandLine.Parameters;
             "For an ensemble, stop all servers and their clients, and restore the same moment for each server."
         })
 public final class RestoreCommand extends Subcommand {
-    /// A restored history begins at a multiple of this, and at least half of it above the backup's epochs. So it is
-    /// also above the elections since the last backup, and restores on several machines choose the same epoch.
-    private static final long EPOCH_STEP = 1000;
-
     @Parameters(
             paramLabel = "DIR",
             description = "The directory of the backup. Without a backup, the version-2 directory of a server, or a"
@@ -245,9 +243,5 @@ public final class RestoreCommand extends Subcommand {
                 + ", which the backup does not know. To keep" + " zxids rising, restore all servers again with --epoch "
                 + epochAbove(former) + ".");
         return epochAbove(known);
-    }
-
-    private static long epochAbove(long used) {
-        return ((used + EPOCH_STEP / 2) / EPOCH_STEP + 1) * EPOCH_STEP;
     }
 }

@@ -8,12 +8,10 @@ import io.quorate.installation.ConfiguredServer;
 import io.quorate.model.ServerId;
 import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.configuration.MyId;
-import io.quorate.runtime.disk.TreeRecovery;
+import io.quorate.runtime.survivor.RestoredDirectory;
 import io.quorate.storage.Disk;
 import io.quorate.storage.directory.DataDirectory;
-import io.quorate.storage.directory.StorageSettings;
 import io.quorate.tree.Tree;
-import io.quorate.tree.TtlForms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,11 +76,7 @@ record RestoreTarget(Path data, Path log) {
     void write(Tree state) throws IOException {
         Path unfinished = data.resolve(DataDirectory.UNFINISHED_PREFIX + "restore");
         LocalFiles.deleteAll(unfinished);
-        try (DataDirectory made = DataDirectory.open(DISK, unfinished, unfinished, StorageSettings.defaults())) {
-            var unused = made.load(new TreeRecovery(TtlForms.MARKED));
-            made.installSnapshot(state);
-            made.epochs().save(state.zxid().epoch(), state.zxid().epoch());
-        }
+        RestoredDirectory.write(DISK, unfinished, state);
         Path files = data.resolve(DataDirectory.VERSION_DIRECTORY);
         DISK.rename(unfinished.resolve(DataDirectory.VERSION_DIRECTORY), files);
         DISK.delete(unfinished);

@@ -11,6 +11,7 @@ import io.quorate.installation.LocalConfigs;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.probe.Probe;
+import io.quorate.protocol.peer.Fork;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.survivor.RecoveryEpochs;
 import io.quorate.runtime.survivor.Survivor;
@@ -161,7 +162,7 @@ public final class RecoverCommand extends Subcommand {
             check(membership, survivor, MemberSurvey.of(config, lostIds));
         }
         try {
-            survivor.recover(epoch, System.currentTimeMillis(), change::save);
+            survivor.recover(epoch, ensembleOf(membership, others), System.currentTimeMillis(), change::save);
         } catch (StorageFailure | UncheckedIOException e) {
             return fail(
                     1,
@@ -170,6 +171,15 @@ public final class RecoverCommand extends Subcommand {
         }
         text.nextSteps(file, change);
         return 0;
+    }
+
+    private static Survivor.Ensemble ensembleOf(ServerConfig.Membership membership, List<MemberState> others) {
+        long seenEpoch = others.stream()
+                .filter(member -> member.kind() == MemberState.Kind.WITH_DATA)
+                .mapToLong(MemberState::epoch)
+                .max()
+                .orElse(0);
+        return new Survivor.Ensemble(membership.self(), membership.ensemble(), seenEpoch);
     }
 
     /// Finds a server that runs on the files without locking them, as ZooKeeper does.
@@ -194,14 +204,18 @@ public final class RecoverCommand extends Subcommand {
     }
 
     private static void check(ServerConfig.Membership membership, Survivor survivor, List<MemberState> others) {
+        // A fork has no vote among other voters. If it has writes of its own, no other history is simply newer.
+        Fork fork = survivor.fork();
+        boolean mayVote =
+                survivor.mayVote() && (!fork.open() || membership.ensemble().isQuorum(List.of(membership.self())));
         var own = new MemberState(
                 membership.self(),
                 MemberState.Kind.WITH_DATA,
-                survivor.currentEpoch(),
+                fork.open() && fork.written() ? Long.MAX_VALUE : survivor.currentEpoch(),
                 survivor.history().tree().zxid(),
                 survivor.recoveredEpoch(),
                 survivor.origin());
-        Optional<String> objection = Objections.to(own, survivor.mayVote(), others, membership.configurations());
+        Optional<String> objection = Objections.to(own, mayVote, others, membership.configurations());
         if (objection.isPresent()) {
             throw new CommandException(objection.get()
                     + (survivor.isInterrupted()

@@ -64,7 +64,8 @@ record BackupPage(ServerConfig config, long lastBackupMillis) {
         return held;
     }
 
-    /// @param kind `snapshot` or `log`; `replaced` for files that a restore, an installation or a truncation has kept
+    /// @param kind `snapshot` or `log`; `replaced` for files that a restore, an installation or a truncation
+    /// has kept
     private record Held(String name, String kind, long timeMillis, long sizeBytes) {
         /// Null for other files, and those that are purged meanwhile.
         static @Nullable Held of(Path path) throws IOException {

@@ -49,6 +49,15 @@ public record HistorySummary(
         return new HistorySummary(other, epoch, last, committed, votes, damaged, written, provisional);
     }
 
+    public HistorySummary withEnd(long otherEpoch, Zxid otherLast) {
+        return new HistorySummary(origin, otherEpoch, otherLast, committed, votes, damaged, written, provisional);
+    }
+
+    /// Whether this history would win an election against `other`.
+    public boolean isBeyond(HistorySummary other) {
+        return epoch == other.epoch ? last.isAfter(other.last) : epoch > other.epoch;
+    }
+
     public boolean isForeignTo(HistorySummary other) {
         return origin.isForeignTo(other.origin);
     }

@@ -125,7 +125,13 @@ final class LeaderPacketCodec {
         boolean longCounters =
                 hasMore && leader.mayRunZooKeeper() && protocolVersion >= PeerCodec.LONG_COUNTERS_VERSION;
         long historyId = longCounters ? 0 : fields.report().historyId();
-        return new PeerMessage.LeaderInfo(newEpoch, protocolVersion, longCounters, leader, historyId);
+        return new PeerMessage.LeaderInfo(
+                newEpoch,
+                protocolVersion,
+                longCounters,
+                leader,
+                historyId,
+                longCounters ? null : fields.report().fork());
     }
 
     private static PeerMessage.FromLeader readInSync(Zxid sharedMark, JuteReader data) {
@@ -142,7 +148,7 @@ final class LeaderPacketCodec {
         if (info.longCounters()) {
             out.writeLong(0);
         } else {
-            PeerReport report = new PeerReport(false, 0, info.historyId(), 0, 0, List.of());
+            PeerReport report = new PeerReport(false, 0, info.historyId(), 0, 0, List.of()).withFork(info.fork());
             TaggedFields.of(info.capabilities(), false, report).write(LegacyTrailers.LEADER_INFO, out);
         }
         Packet.endData(begin, List.of(), out);

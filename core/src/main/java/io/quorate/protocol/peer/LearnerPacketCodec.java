@@ -60,10 +60,17 @@ final class LearnerPacketCodec {
     static void write(PeerMessage.FromLearner message, JuteWriter out) {
         switch (message) {
             case PeerMessage.LearnerInfo info -> writeLearnerInfo(info, out);
-            case PeerMessage.AckEpoch(Zxid lastZxid, OptionalLong currentEpoch, SnapshotPart received) -> {
+            case PeerMessage.AckEpoch(
+                    Zxid lastZxid,
+                    OptionalLong currentEpoch,
+                    SnapshotPart received,
+                    boolean needsSnapshot) -> {
                 int begin = Packet.beginData(Packet.ACKEPOCH, lastZxid, out);
                 out.writeInt((int) currentEpoch.orElse(ALREADY_ACKNOWLEDGED));
-                TaggedFields.of(received).write(LegacyTrailers.SNAPSHOT, out);
+                TaggedFields.of(
+                                received,
+                                PeerCapabilities.NONE.with(PeerCapabilities.Feature.SNAPSHOT_REQUEST, needsSnapshot))
+                        .write(LegacyTrailers.SNAPSHOT, out);
                 Packet.endData(begin, List.of(), out);
             }
             case PeerMessage.Ack(Zxid zxid) -> Packet.write(Packet.ACK, zxid, out);
@@ -113,10 +120,12 @@ final class LearnerPacketCodec {
     private static PeerMessage.FromLearner readAckEpoch(Packet packet) {
         JuteReader data = packet.requireData();
         int epoch = data.readInt();
+        TaggedFields fields = TaggedFields.read(LegacyTrailers.SNAPSHOT, data);
         return new PeerMessage.AckEpoch(
                 packet.zxid(),
                 epoch == ALREADY_ACKNOWLEDGED ? OptionalLong.empty() : OptionalLong.of(epoch),
-                TaggedFields.read(LegacyTrailers.SNAPSHOT, data).snapshotPart());
+                fields.snapshotPart(),
+                fields.capabilities().has(PeerCapabilities.Feature.SNAPSHOT_REQUEST));
     }
 
     /// Keeps the order of the packet.

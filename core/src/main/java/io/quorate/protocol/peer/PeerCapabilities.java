@@ -24,7 +24,10 @@ public record PeerCapabilities(Set<Feature> features, int maxTxnBytes, int leade
         /// The learner reads CONTROL, and may open a control connection.
         CONTROL_CONNECTION(16),
         /// The follower reads the mark in INSYNC, and accepts that the others take it for its own.
-        SHARED_MARKS(32);
+        SHARED_MARKS(32),
+
+        /// Only in ACKEPOCH: the learner needs a snapshot, whatever its zxid.
+        SNAPSHOT_REQUEST(64);
 
         /// On the wire. A bit is never used for another feature.
         final long bit;

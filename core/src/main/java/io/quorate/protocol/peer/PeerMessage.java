@@ -9,6 +9,7 @@ import io.quorate.protocol.txn.LoggedTxn;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /// The messages between a leader and its learners, one record per packet type and direction.
 public sealed interface PeerMessage {
@@ -50,11 +51,17 @@ public sealed interface PeerMessage {
     /// @param longCounters whether the ensemble uses zxids with 40-bit counters, as proposed for ZooKeeper
     /// @param capabilities what this learner can rely on in the epoch
     /// @param historyId the id of the leader's history; 0 if it has none, or runs a release before 0.5.0
+    /// @param fork that of the leader in the new epoch; null if the leader cannot report forks
     record LeaderInfo(
-            long newEpoch, int protocolVersion, boolean longCounters, PeerCapabilities capabilities, long historyId)
+            long newEpoch,
+            int protocolVersion,
+            boolean longCounters,
+            PeerCapabilities capabilities,
+            long historyId,
+            @Nullable Fork fork)
             implements FromLeader {
         public LeaderInfo(long newEpoch, int protocolVersion, boolean longCounters, PeerCapabilities capabilities) {
-            this(newEpoch, protocolVersion, longCounters, capabilities, 0);
+            this(newEpoch, protocolVersion, longCounters, capabilities, 0, null);
         }
 
         /// As ZooKeeper sends it.
@@ -67,9 +74,11 @@ public sealed interface PeerMessage {
     /// must not be counted again.
     ///
     /// @param received the part of an interrupted snapshot that the learner already has
-    record AckEpoch(Zxid lastZxid, OptionalLong currentEpoch, SnapshotPart received) implements FromLearner {
+    /// @param needsSnapshot whether its zxids may stand for other txns. Only for a leader that reports forks
+    record AckEpoch(Zxid lastZxid, OptionalLong currentEpoch, SnapshotPart received, boolean needsSnapshot)
+            implements FromLearner {
         public AckEpoch(Zxid lastZxid, OptionalLong currentEpoch) {
-            this(lastZxid, currentEpoch, SnapshotPart.NONE);
+            this(lastZxid, currentEpoch, SnapshotPart.NONE, false);
         }
     }
 

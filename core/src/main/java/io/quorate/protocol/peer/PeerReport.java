@@ -7,7 +7,7 @@ import io.quorate.protocol.MalformedException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a server tells the others about itself and the ensemble's past. The last three components are
+/// What a server tells the others about itself and the ensemble's past. The last four components are
 /// {@link TaggedFields fields} of their own, and the others are encoded as:
 ///
 /// ```
@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 ///     higher epoch than they show
 /// @param progress null if the sender does not track it
 /// @param history null if the sender does not report it
+/// @param fork null if the sender cannot report forks
 public record PeerReport(
         boolean rejoining,
         long recoveredEpoch,
@@ -34,7 +35,8 @@ public record PeerReport(
         List<ServerId> enrolledVoters,
         boolean outdated,
         @Nullable Progress progress,
-        @Nullable HistorySummary history) {
+        @Nullable HistorySummary history,
+        @Nullable Fork fork) {
     public static final PeerReport NONE = new PeerReport(false, 0, 0, 0, 0, List.of());
 
     public PeerReport {
@@ -57,6 +59,7 @@ public record PeerReport(
                 enrolledVoters,
                 false,
                 null,
+                null,
                 null);
     }
 
@@ -70,7 +73,26 @@ public record PeerReport(
                 enrolledVoters,
                 isOutdated,
                 known,
+                own,
+                fork);
+    }
+
+    public PeerReport withFork(@Nullable Fork own) {
+        return new PeerReport(
+                rejoining,
+                recoveredEpoch,
+                historyId,
+                memoryLimitBytes,
+                lastBackupMillis,
+                enrolledVoters,
+                outdated,
+                progress,
+                history,
                 own);
+    }
+
+    public Fork forkOrNone() {
+        return fork == null ? Fork.NONE : fork;
     }
 
     void write(JuteWriter out) {

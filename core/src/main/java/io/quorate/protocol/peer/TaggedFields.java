@@ -45,7 +45,8 @@ record TaggedFields(
     private static final int SNAPSHOT_PART = 8; // SnapshotPart
     private static final int HISTORY = 9; // HistorySummary, only with PROGRESS
     private static final int PROPOSED_CONFIG = 10; // string
-    private static final int LAST_TAG = PROPOSED_CONFIG;
+    private static final int FORK = 11; // Fork
+    private static final int LAST_TAG = FORK;
 
     static TaggedFields of(PeerCapabilities capabilities) {
         return of(capabilities, false, PeerReport.NONE);
@@ -56,7 +57,11 @@ record TaggedFields(
     }
 
     static TaggedFields of(SnapshotPart part) {
-        return new TaggedFields(PeerCapabilities.NONE, false, PeerReport.NONE, part, "");
+        return of(part, PeerCapabilities.NONE);
+    }
+
+    static TaggedFields of(SnapshotPart part, PeerCapabilities capabilities) {
+        return new TaggedFields(capabilities, false, PeerReport.NONE, part, "");
     }
 
     static TaggedFields of(ElectionNotification notification) {
@@ -111,6 +116,10 @@ record TaggedFields(
         if (!proposedConfig.isEmpty()) {
             writeField(PROPOSED_CONFIG, value -> value.writeString(proposedConfig), out);
         }
+        Fork fork = report.fork();
+        if (fork != null) {
+            writeField(FORK, fork::write, out);
+        }
         return out.toByteArray();
     }
 
@@ -159,7 +168,9 @@ record TaggedFields(
         long bits = valueOr(0L, values.get(FEATURES), JuteReader::readLong);
         Set<Feature> features = EnumSet.allOf(Feature.class);
         features.removeIf(feature -> (bits & feature.bit) == 0);
-        PeerReport report = valueOr(PeerReport.NONE, values.get(REPORT), PeerReport::read);
+        JuteReader fork = values.get(FORK);
+        PeerReport report = valueOr(PeerReport.NONE, values.get(REPORT), PeerReport::read)
+                .withFork(fork == null ? null : Fork.read(fork));
         JuteReader summary = values.get(HISTORY);
         HistorySummary history = summary == null ? null : HistorySummary.read(summary);
         return new TaggedFields(

@@ -15,6 +15,7 @@ import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.ObserverMasterChoice;
 import io.quorate.replica.state.Oracle;
 import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.OwnFork;
 import io.quorate.replica.state.PeerReports;
 import io.quorate.replica.state.PeerSoftware;
 import io.quorate.replica.state.PeerTxnLimits;
@@ -48,6 +49,7 @@ public final class ServerContext {
     private final PeerTxnLimits peerTxnLimits;
     private final PeerSoftware software;
     private final PeerReports reports;
+    private final OwnFork fork;
     private final TreeMemory memory;
     private final Standing standing;
     private final Oracle oracle;
@@ -83,11 +85,22 @@ public final class ServerContext {
                 settings.self(), configurations, backoff, settings.txns().maxReadBytes(), outbox);
         membership = new Membership(settings, history, election, clock, outbox, configurations);
         reports = new PeerReports(settings, recovered, membership, outbox);
+        oracle = new Oracle(settings.self(), membership, clock, outbox);
+        fork = new OwnFork(settings, recovered, history, membership, clock, outbox);
         memory = new TreeMemory(settings, history, membership, reports, clock);
         localSessions = new LocalSessions(settings.tickMillis());
-        standing =
-                new Standing(settings, recovered, history, membership, reports, localSessions, election, clock, outbox);
-        oracle = new Oracle(settings.self(), membership, clock, outbox);
+        standing = new Standing(
+                settings,
+                recovered,
+                history,
+                membership,
+                reports,
+                fork,
+                oracle,
+                localSessions,
+                election,
+                clock,
+                outbox);
         disk = new DiskWatchdog(this::settings, history, clock, outbox);
         listening = new ListeningTime(settings.failover(), clock, disk);
         leaderTimeout = new LeaderTimeout(this::settings, history, clock);
@@ -159,6 +172,10 @@ public final class ServerContext {
         return reports;
     }
 
+    public OwnFork fork() {
+        return fork;
+    }
+
     public Standing standing() {
         return standing;
     }
@@ -223,6 +240,7 @@ public final class ServerContext {
 
     public void clearSnapshotRequest() {
         needsSnapshot = false;
+        standing.setWrongTree(false);
     }
 
     /// Whether the last leader found no quorum while this server reported an empty history to get a snapshot.

@@ -2,6 +2,7 @@ package io.quorate.replica.leader;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.Fork;
 import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import io.quorate.protocol.peer.PeerCodec;
@@ -78,6 +79,7 @@ public final class Learner {
     private long firstPingReplyNanos = Long.MAX_VALUE;
     private long timedPing;
     private long timedPingNanos;
+    private boolean needsSnapshot;
     private long followedAtNanos = Long.MIN_VALUE;
     private long minRoundTripNanos = Long.MAX_VALUE;
 
@@ -149,7 +151,7 @@ public final class Learner {
 
     /// The LEADERINFO packet for this learner. A learner that supports 40-bit counters gets no capabilities,
     /// because it would read them as the first epoch with such counters.
-    public PeerMessage.LeaderInfo leaderInfo(long epoch, PeerCapabilities leader, long historyId) {
+    public PeerMessage.LeaderInfo leaderInfo(long epoch, PeerCapabilities leader, long historyId, @Nullable Fork fork) {
         boolean extensions = leader.has(Feature.EXTENSIONS) && !supportsLongCounters;
         PeerCapabilities offered = supportsFailover() ? leader : PeerCapabilities.NONE;
         return new PeerMessage.LeaderInfo(
@@ -157,7 +159,8 @@ public final class Learner {
                 PeerCodec.PROTOCOL_VERSION,
                 false,
                 offered.with(Feature.EXTENSIONS, extensions),
-                supportsFailover() ? historyId : 0);
+                supportsFailover() ? historyId : 0,
+                supportsFailover() ? fork : null);
     }
 
     /// Whether the learner is up to date and reads the packets that ZooKeeper lacks.
@@ -236,7 +239,7 @@ public final class Learner {
     }
 
     /// The last zxid that the learner reported in ACKEPOCH.
-    Zxid lastZxid() {
+    public Zxid lastZxid() {
         return lastZxid;
     }
 
@@ -248,7 +251,12 @@ public final class Learner {
     public void onAckEpoch(PeerMessage.AckEpoch ack) {
         lastZxid = ack.lastZxid();
         partialSnapshot = ack.received();
+        needsSnapshot = ack.needsSnapshot();
         stage = Stage.EPOCH_ACCEPTED;
+    }
+
+    public boolean needsSnapshot() {
+        return needsSnapshot;
     }
 
     /// The zxid up to which the learner is synchronized; later txns are sent as ordinary proposals. It is durable

@@ -42,7 +42,7 @@ final class LearnerSyncThrottler {
         // A snapshot would remove the learner's txns that are not applied here yet, although they may be committed.
         boolean hasPendingTxns = plan instanceof SyncPlan.Diff(Zxid upTo, var ignored)
                 && upTo.isAfter(history.tree().zxid());
-        if (limits.snapshotsOnly() && !hasPendingTxns) {
+        if (learner.needsSnapshot() || (limits.snapshotsOnly() && !hasPendingTxns)) {
             return new SyncPlan.Snap();
         }
         boolean readsLog = learner.isBackup()

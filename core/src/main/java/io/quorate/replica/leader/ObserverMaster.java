@@ -17,6 +17,7 @@ import io.quorate.replica.learner.RequestForwarding;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.OwnFork;
 import io.quorate.replica.state.PeerReports;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.zab.timer.Timeout;
@@ -34,6 +35,7 @@ public final class ObserverMaster {
     private final History history;
     private final Membership membership;
     private final PeerReports reports;
+    private final OwnFork fork;
     private final ReplicaClock clock;
     private final Outbox outbox;
     private final RequestPipeline pipeline;
@@ -52,6 +54,7 @@ public final class ObserverMaster {
         history = context.history();
         membership = context.membership();
         reports = context.reports();
+        fork = context.fork();
         clock = context.clock();
         outbox = context.outbox();
         this.pipeline = pipeline;
@@ -139,7 +142,8 @@ public final class ObserverMaster {
             observers.reject(observer, info.server(), "it is a follower, and an observer master serves only observers");
         } else if (observers.identify(observer, info)) {
             observer.setStage(Learner.Stage.EPOCH_PROPOSED);
-            observer.send(observer.leaderInfo(epoch, leader.capabilities(0), reports.historyId()));
+            observer.send(
+                    observer.leaderInfo(epoch, leader.capabilities(0), reports.historyId(), fork.reportedAt(epoch)));
         }
     }
 

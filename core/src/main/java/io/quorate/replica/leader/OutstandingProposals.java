@@ -10,6 +10,7 @@ import io.quorate.replica.context.ServerContext;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.Oracle;
+import io.quorate.replica.state.OwnFork;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.tree.Applied;
 import io.quorate.zab.broadcast.Acks;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class OutstandingProposals {
     private final ServerId self;
     private final History history;
+    private final OwnFork fork;
     private final Membership membership;
     private final Oracle oracle;
     private final ReplicaClock clock;
@@ -50,6 +52,7 @@ public final class OutstandingProposals {
     public OutstandingProposals(ServerContext context, Collection<Learner> learners) {
         self = context.settings().self();
         history = context.history();
+        fork = context.fork();
         membership = context.membership();
         oracle = context.oracle();
         clock = context.clock();
@@ -111,6 +114,7 @@ public final class OutstandingProposals {
         outstanding.add(txn);
         window.onProposed(ProposalWindow.costOf(txn));
         window.bytes().onProposed(txn.encoded().length);
+        fork.beforeProposing(txn.txn());
         history.append(txn, applied);
         PeerMessage.Proposal proposal = new PeerMessage.Proposal(txn);
         for (Learner learner : learners) {

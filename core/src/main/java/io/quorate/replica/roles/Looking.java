@@ -136,6 +136,7 @@ public final class Looking implements Role {
         if (electionStarted
                 && election.isSearching()
                 && context.oracle().applies()
+                && !context.standing().ignores(from, notification)
                 && notification.state() == ServerState.LEADING
                 && notification.vote().leader().equals(from)
                 && context.membership().config().isVoter(from)) {
@@ -236,7 +237,10 @@ public final class Looking implements Role {
 
     /// True once, after the grace period. A server without a valid history never enters read-only mode.
     private boolean tryEnterReadOnly() {
-        if (!readOnlyDelay.isDue(clock.nowNanos()) || !context.hasFullVote() || context.needsSnapshot()) {
+        if (!readOnlyDelay.isDue(clock.nowNanos())
+                || context.standing().state().reason() != Rejoin.NONE
+                || context.standing().forks().isOutvoted()
+                || context.needsSnapshot()) {
             return false;
         }
         readOnlyDelay.stop();
@@ -263,7 +267,8 @@ public final class Looking implements Role {
         }
         context.membership().forgetMissedProposal();
         electionStarted = true;
-        if (designated != null) {
+        if (designated != null
+                && !(designated.equals(settings.self()) && context.standing().hasWrongTree())) {
             election.acceptDesignatedLeader(
                     designated,
                     last,
@@ -293,9 +298,14 @@ public final class Looking implements Role {
         electionConfigs = context.membership().configurations();
         context.standing().setLeading(false);
         switch (context.standing().state()) {
+            case VotingState.Voting ignored
+            when context.standing().hasWrongTree() ->
+                election.support(history.currentEpoch(), history.lastLogged(), clock.nowNanos());
             case VotingState.Voting ignored ->
                 election.lookForLeader(history.lastLogged(), history.currentEpoch(), clock.nowNanos());
             case VotingState.Supporting min -> election.support(min.epoch(), min.zxid(), clock.nowNanos());
+            case VotingState.Abstaining ignored
+            when context.fork().isOpen() -> election.abstainAsFork(clock.nowNanos());
             case VotingState.Abstaining ignored ->
                 election.lookForLeader(Zxid.UNKNOWN, history.currentEpoch(), clock.nowNanos());
         }

@@ -28,7 +28,6 @@ import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.state.SnapshotSchedule;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.Configurations;
-import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -182,7 +181,10 @@ public final class Replica {
             case Event.SaslEvaluated evaluated -> pipeline.onSaslEvaluated(evaluated);
             case Event.ClientDisconnected(var connection) -> pipeline.onDisconnect(connection);
             case Event.NotificationReceived received -> onNotification(received);
-            case Event.PeerLost(var peer) -> context.election().onPeerLost(peer, clock.nowNanos());
+            case Event.PeerLost(var peer) -> {
+                context.standing().forks().onPeerLost(peer);
+                context.election().onPeerLost(peer, clock.nowNanos());
+            }
             case Event.OracleRead(boolean mayLeadAlone, long readAtNanos) ->
                 context.oracle().onRead(mayLeadAlone, readAtNanos);
             case Event.LogFlushed(var zxid) -> history.onFlushed(zxid);
@@ -211,23 +213,35 @@ public final class Replica {
         ElectionNotification notification = event.notification();
         recordTxnLimit(from, notification.capabilities());
         context.leaderTimeout().onNotification(from, notification);
-        // Before the vote is counted, as the sender may know that this server must not vote.
-        if (context.standing().onNotification(from, notification, role.isBroadcasting())) {
-            transitionTo(Looking.withoutVote(context, pipeline));
-        }
-        if (context.standing().ignores(from, notification)) {
+        if (!acceptReport(from, notification)) {
             return;
         }
         if (role instanceof Looking looking) {
             transitionTo(looking.onReached());
         }
-        if (adoptNewerConfig(notification)) {
-            // Also before, as the new configuration may add or remove this server as a voter.
+        if (mayAdoptConfig()
+                && context.standing().configs().accepts(notification)
+                && membership.adoptNewerConfig(from, notification)) {
+            // The sender may be a member only now, and reports count only from members.
+            if (!acceptReport(from, notification)) {
+                return;
+            }
+            // Before the vote is counted, as the new configuration may add or remove this server as a voter.
             transitionTo(role.step(event));
         }
         if (!(role instanceof Looking looking && looking.isWithdrawn())) {
             context.election().onNotification(from, notification, clock.nowNanos());
         }
+    }
+
+    /// The sender may know that this server must not vote, so its report precedes its vote.
+    ///
+    /// @return false if this server must ignore the notification
+    private boolean acceptReport(ServerId from, ElectionNotification notification) {
+        if (context.standing().onNotification(from, notification, role.isBroadcasting())) {
+            transitionTo(Looking.withoutVote(context, pipeline));
+        }
+        return !context.standing().ignores(from, notification);
     }
 
     private void onLearnerInfo(PeerMessage.LearnerInfo info) {
@@ -273,30 +287,11 @@ public final class Replica {
         }
     }
 
-    /// During an election, adopts a newer configuration from another server's notification. Notifications carry
-    /// only committed configurations.
-    ///
-    /// @return whether the active configuration has changed
-    private boolean adoptNewerConfig(ElectionNotification notification) {
+    private boolean mayAdoptConfig() {
         // A server that has lost its vote searches at once, while its last txns may still be pending.
-        if (!context.election().isSearching()
-                || !history.isIdle()
-                || !context.settings().membership().reconfigurable()) {
-            return false;
-        }
-        EnsembleConfig received = membership.tryParse(notification.config());
-        if (received == null
-                || received.version() <= membership.config().version()
-                || membership.isKnownToBeReplaced(received)) {
-            return false;
-        }
-        // The sender may be outdated too. If this server's history has a newer configuration, both need a quorum.
-        membership.proposeFromRecoveredTree();
-        if (!membership.activate(received)) {
-            return false;
-        }
-        membership.writeConfigNode();
-        return true;
+        return context.election().isSearching()
+                && history.isIdle()
+                && context.settings().membership().reconfigurable();
     }
 
     private void transitionTo(Role next) {

@@ -220,11 +220,19 @@ public final class History {
         outbox.emit(new Effect.TruncateLog(end));
     }
 
-    public void install(Tree received) {
+    /// @param keepsFiles whether only the operator may delete the old files
+    public void install(Tree received, boolean keepsFiles) {
         pendingCommands++;
         pendingRewrites++;
         resetTo(received);
-        outbox.emit(new Effect.InstallSnapshot(received));
+        outbox.emit(keepsFiles ? new Effect.ReplaceState(received) : new Effect.InstallSnapshot(received));
+    }
+
+    /// Sets the files of a fork aside, and accepts `epoch` in place of the epochs that no other server has seen.
+    public void discard(long epoch) {
+        install(Tree.initial(), true);
+        pendingCommands++;
+        outbox.emit(new Effect.ResetEpochs(epoch));
     }
 
     private void resetTo(Tree other) {

@@ -4,6 +4,7 @@ import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.Vote;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.replica.Effect;
@@ -32,7 +33,7 @@ public final class Membership {
     private EnsembleConfig previous;
 
     /// The configuration in the tree that was recovered at startup.
-    private final String recoveredConfig;
+    private String recoveredConfig;
 
     /// The last txn of that tree.
     private final Zxid recoveredZxid;
@@ -87,30 +88,52 @@ public final class Membership {
     /// Records the last proposed configuration from a received snapshot. It is saved before the snapshot, as it
     /// would be saved before its reconfig txn.
     public void proposeFromSnapshot(Tree received) {
-        proposeIfNewer(received.configText());
-    }
-
-    /// Records the configuration from the recovered tree if it is newer than the one in the configuration files.
-    public void proposeFromRecoveredTree() {
-        proposeIfNewer(recoveredConfig);
-    }
-
-    /// Whether the recovered tree proves that `config` has been replaced, although the configuration files do not: an
-    /// operator rewrites them to add a removed server again. A txn of a later epoch proves a change committed.
-    public boolean isKnownToBeReplaced(EnsembleConfig config) {
-        EnsembleConfig inTree = tryParse(recoveredConfig);
-        return inTree != null
-                && inTree.version()
-                        > Math.max(config.version(), configurations.newest().version())
-                && recoveredZxid.counter() > 0
-                && recoveredZxid.epoch() > new Zxid(inTree.version()).epoch();
-    }
-
-    private void proposeIfNewer(String text) {
-        EnsembleConfig config = tryParse(text);
+        EnsembleConfig config = tryParse(received.configText());
         if (config != null && config.version() > configurations.newest().version()) {
             propose(config);
         }
+    }
+
+    /// Activates a newer configuration from another server's notification. Notifications carry only
+    /// committed configurations.
+    ///
+    /// @return whether the active or the proposed configuration has changed
+    public boolean adoptNewerConfig(ServerId from, ElectionNotification notification) {
+        EnsembleConfig received = tryParse(notification.config());
+        if (received == null || received.version() <= config().version()) {
+            return false;
+        }
+        Configurations before = configurations;
+        if (reconcileWithRecoveredTree(received, from, notification.vote()) && activate(received)) {
+            writeConfigNode();
+        }
+        return !configurations.equals(before);
+    }
+
+    /// The recovered tree can have a later change than the configuration files, which an operator
+    /// rewrites to add a removed server again. An older configuration may then become active only if
+    /// it directly precedes that change. Otherwise this server would take a committed change for
+    /// dropped, and help outdated servers to elect a second leader.
+    ///
+    /// Records the change as proposed, unless it is known to be committed.
+    ///
+    /// @return whether `received` may become active
+    private boolean reconcileWithRecoveredTree(EnsembleConfig received, ServerId from, Vote vote) {
+        EnsembleConfig inTree = tryParse(recoveredConfig);
+        if (inTree == null || inTree.version() <= received.version()) {
+            return true;
+        }
+        Zxid change = new Zxid(inTree.version());
+        if (inTree.version() > configurations.newest().version()) {
+            if (recoveredZxid.counter() > 0 && recoveredZxid.epoch() > change.epoch()) {
+                return false; // a txn of a later epoch proves the change committed
+            }
+            propose(inTree);
+        }
+        // A sender whose own history has come as far as the change knows all changes before it.
+        boolean isSenderUpToDate = vote.leader().equals(from)
+                && (vote.peerEpoch() > change.epoch() || vote.zxid().value() >= change.value());
+        return config().version() > 0 || isSenderUpToDate;
     }
 
     /// Whether `server` now has the quorum address that `other` had before the last reconfiguration.
@@ -184,6 +207,16 @@ public final class Membership {
         }
     }
 
+    /// Keeps the members, with the lowest version that is saved, so that any leader's configuration replaces them.
+    public void forgetVersion() {
+        update(Configurations.of(config().withVersion(1)));
+    }
+
+    /// The tree with which this server started says nothing about the ensemble's members.
+    public void forgetRecoveredTree() {
+        recoveredConfig = "";
+    }
+
     /// Parses a configuration; null if the text is empty or malformed.
     @Nullable
     public EnsembleConfig tryParse(String text) {
@@ -202,6 +235,7 @@ public final class Membership {
     public boolean hasVotersOf(String text) {
         try {
             return text.isEmpty()
+                    || text.equals(config().text())
                     || configurations
                             .voterIds()
                             .containsAll(ConfigLines.parse(text).voterIds());

@@ -85,7 +85,7 @@ public final class PeerReports {
         if (isMember) {
             recordBackup(report.lastBackupMillis(), nowMillis);
         }
-        if (isMember && report.rejoining() && guards.healsFromPeers()) {
+        if (isMember && report.rejoining() && !report.forkOrNone().open() && guards.healsFromPeers()) {
             rejoining.add(from);
         } else {
             rejoining.remove(from);
@@ -94,16 +94,20 @@ public final class PeerReports {
 
     /// Records what a member knows about the past of this server's history.
     public void onRoster(ServerId from, PeerReport report) {
-        if (report.recoveredEpoch() > recoveredEpoch) {
-            recoveredEpoch = report.recoveredEpoch();
+        onRecovery(report.recoveredEpoch());
+        if (report.recoveredEpoch() == recoveredEpoch) {
+            reportedEnrolled.put(from, report.enrolledVoters());
+            addEnrolledReportedBy(from);
+        }
+    }
+
+    public void onRecovery(long epoch) {
+        if (epoch > recoveredEpoch) {
+            recoveredEpoch = epoch;
             // If this server already has the recovered history, it must list itself again.
             enrollLater();
             enrolled.clear();
             reportedEnrolled.clear();
-        }
-        if (report.recoveredEpoch() == recoveredEpoch) {
-            reportedEnrolled.put(from, report.enrolledVoters());
-            addEnrolledReportedBy(from);
         }
     }
 
@@ -204,10 +208,10 @@ public final class PeerReports {
         }
     }
 
-    public PeerReport own(boolean isRejoining, boolean offersId) {
+    public PeerReport own(boolean isRejoining, boolean offersId, boolean hidesRecovery) {
         return new PeerReport(
                 isRejoining && guards.healsFromPeers(),
-                recoveredEpoch,
+                hidesRecovery ? 0 : recoveredEpoch,
                 offersId ? historyId : 0,
                 // A leader of release 0.3.0 would apply an observer's limit.
                 membership.isObserver() ? 0 : ownLimitBytes,

@@ -2,13 +2,19 @@ package io.quorate.replica.voting;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.Fork;
 import io.quorate.protocol.peer.HistorySummary;
+import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.Settings;
+import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.OwnFork;
 import io.quorate.replica.state.PeerReports;
+import io.quorate.replica.voting.VotingState.Abstaining;
+import io.quorate.tree.NewestChange;
 import io.quorate.zab.election.Election;
 
 /// What a server saves while it takes a leader's history. The package's description has the order of the steps.
@@ -19,11 +25,24 @@ public final class Joining {
     private final Lineage lineage;
     private final Marks marks;
     private final Rollbacks rollbacks;
+    private final OwnFork fork;
+    private final ForkElection forks;
+    private final ForkConfigs configs;
     private final PeerReports reports;
+    private final History history;
     private final Membership membership;
     private final Election election;
     private final Outbox outbox;
     private final Runnable publish;
+
+    /// The fork of this server once it has the history of the leader that has admitted it.
+    private Fork nextFork = Fork.NONE;
+
+    /// Whether this server is an open fork that its leader does not have.
+    private boolean leavesFork;
+
+    private boolean leaderReportsForks;
+    private boolean isUnproven;
 
     /// @param publish saves the roster, and updates this server's report
     Joining(
@@ -32,7 +51,11 @@ public final class Joining {
             Lineage lineage,
             Marks marks,
             Rollbacks rollbacks,
+            OwnFork fork,
+            ForkElection forks,
+            ForkConfigs configs,
             PeerReports reports,
+            History history,
             Membership membership,
             Election election,
             Outbox outbox,
@@ -43,18 +66,48 @@ public final class Joining {
         this.lineage = lineage;
         this.marks = marks;
         this.rollbacks = rollbacks;
+        this.fork = fork;
+        this.forks = forks;
+        this.configs = configs;
         this.reports = reports;
+        this.history = history;
         this.membership = membership;
         this.election = election;
         this.outbox = outbox;
         this.publish = publish;
     }
 
+    /// Whether this server would lose its own writes to that leader.
+    public boolean refuses(PeerMessage.LeaderInfo leader) {
+        return forks.guardsWrites() && !hasOwnFork(leader);
+    }
+
+    private boolean hasOwnFork(PeerMessage.LeaderInfo leader) {
+        Fork theirs = leader.fork();
+        return theirs == null
+                ? forks.isSharedBy(election.leader())
+                : fork.current().isSharedBy(theirs);
+    }
+
+    /// Whether this server joins as if it were empty. Its epochs would make the leader step down.
+    public boolean discardsFork() {
+        return forks.isOutvoted() && right.state() instanceof Abstaining;
+    }
+
     /// A leader has admitted this server, which is about to write to its disk.
-    ///
-    /// @param historyId from LEADERINFO
-    public void onAdmitted(long historyId) {
-        lineage.setLeadersId(historyId);
+    public void onAdmitted(PeerMessage.LeaderInfo leader) {
+        lineage.setLeadersId(leader.historyId());
+        compareWith(leader);
+        Fork recovery = rollbacks.isEnabled() ? forks.electableRecovery() : null;
+        if (recovery != null && recovery.name() == nextFork.name()) {
+            right.supersede("A quorum has elected the recovery in epoch " + recovery.firstEpoch());
+            reports.onRecovery(recovery.firstEpoch());
+            rollbacks.forgetOwnHistory();
+        }
+        if (leavesFork) {
+            forks.giveUpRecovery();
+            configs.onLeavingFork();
+        }
         Rejoin reason = right.state().reason();
         if (reason == Rejoin.DAMAGED) {
             abandonHistory(Zxid.UNKNOWN);
@@ -67,9 +120,46 @@ public final class Joining {
         publish.run();
     }
 
-    /// The leader begins to send its history. The history id is saved before the txns, so that each later leader has
-    /// it. At LEADERINFO the id is not final: that leader may yet find that a follower is ahead of it.
+    private void compareWith(PeerMessage.LeaderInfo leader) {
+        Fork own = fork.current();
+        Fork theirs = leader.fork();
+        leaderReportsForks = theirs != null;
+        leavesFork = own.open() && !hasOwnFork(leader);
+        if (theirs == null || !rollbacks.isEnabled()) {
+            nextFork = leavesFork ? Fork.NONE : own.ended();
+            isUnproven = own.open();
+            return;
+        }
+        nextFork = theirs.withoutBase().withWritten(false);
+        boolean hasOtherName = own.name() != theirs.name();
+        boolean mayDiffer = hasOtherName || reports.historyId() != leader.historyId() || (own.open() && own.written());
+        // A restore or a recovery gives up txns of the epochs that it has recorded.
+        boolean wasReplaced =
+                hasOtherName && theirs.kind() != Fork.Kind.ALONE && history.currentEpoch() < theirs.firstEpoch();
+        isUnproven = leavesFork
+                || (lineage.hasTxns() && (wasReplaced || (mayDiffer && !marks.isLastEpochKnownTo(election.leader()))));
+    }
+
+    /// Sets the fork's files aside, and accepts the leader's epoch as an empty server.
+    public void discardFork(long epoch) {
+        right.supersede("The ensemble has a leader without this server's history");
+        abandonHistory(Zxid.ZERO);
+        history.discard(epoch);
+        fork.set(Fork.NONE);
+        leavesFork = false;
+        isUnproven = false;
+        right.onSetAside();
+        outbox.emit(new Effect.SaveRejoin(Rejoin.EMPTY));
+        publish.run();
+    }
+
+    /// The leader begins to send its history. The history id is saved before the txns, so that each later
+    /// leader has it. At LEADERINFO the id is not final: that leader may yet find that a follower is ahead of it.
     public void onSynchronizing() {
+        if (nextFork.open() && !leavesFork && (fork.isOpen() || history.currentEpoch() < nextFork.firstEpoch())) {
+            // Storage adopts an epoch with the first txn of that epoch.
+            fork.set(nextFork);
+        }
         if (!lineage.hasTxns() && !isSuperseded()) {
             lineage.beginWithIdOf(election.leader());
             publish.run();
@@ -78,7 +168,12 @@ public final class Joining {
 
     /// Whether this server's files are of no use to its leader, whatever their zxids.
     public boolean hasDiverged() {
-        return isSuperseded() || isLeaderForeign();
+        return isSuperseded() || leavesFork || (isUnproven && !leaderReportsForks) || isLeaderForeign();
+    }
+
+    /// Whether equal zxids do not prove that this server and its leader have the same txns.
+    public boolean isUnproven() {
+        return isUnproven;
     }
 
     private boolean isSuperseded() {
@@ -92,8 +187,44 @@ public final class Joining {
     /// This server's files are about to be replaced.
     ///
     /// @param snapshot the zxid of the leader's snapshot; {@link Zxid#UNKNOWN} if damaged files are set aside
-    public void abandonHistory(Zxid snapshot) {
+    /// @return whether only the operator may delete the files
+    public boolean abandonHistory(Zxid snapshot) {
         HistorySummary own = lineage.summary();
+        if (leavesFork) {
+            abandonFork(own, snapshot);
+        } else {
+            abandonSharedHistory(own, snapshot);
+        }
+        return isUnproven && own.written();
+    }
+
+    private void abandonFork(HistorySummary own, Zxid snapshot) {
+        Fork left = fork.current();
+        if (left.written() || (left.hasBase() && own.written() && isLeaderForeign())) {
+            outbox.emit(new Effect.KeepLostWrites(own.last(), snapshot));
+        }
+        outbox.warn(
+                switch (left.kind()) {
+                            case ALONE -> "This server has run without its ensemble";
+                            case RESTORE ->
+                                "The restore of this server is discarded, as the other servers were not restored with it";
+                            case RECOVERY ->
+                                "The recovery of this server is discarded, as the ensemble has continued without it";
+                        }
+                        + ". It keeps its files as replaced-*, and takes the leader's history. Restart any client that has used it alone");
+        // After a crash, the files may be neither the fork's nor the leader's.
+        Fork renamed = Fork.begin(Fork.Kind.ALONE, left.firstEpoch(), left.name() + self.value())
+                .continuedIn(left.lastEpoch());
+        boolean keepsBase = left.kind() == Fork.Kind.ALONE && left.hasBase() && !isSuperseded();
+        fork.set(keepsBase ? renamed.withBase(left.baseEpoch(), left.baseZxid()) : renamed);
+        forgetHistory(own);
+    }
+
+    private void abandonSharedHistory(HistorySummary own, Zxid snapshot) {
+        if (isUnproven && !isLeaderForeign() && hasWritesThatForkLacks()) {
+            rollbacks.forgetOwnHistory();
+            outbox.emit(new Effect.KeepLostWrites(own.last(), snapshot));
+        }
         if (!isLeaderForeign()) {
             rollbacks.keepIfLost(snapshot);
             if (isSuperseded()) {
@@ -106,6 +237,22 @@ public final class Joining {
         if (own.written()) {
             outbox.emit(new Effect.KeepLostWrites(own.last(), snapshot));
         }
+        forgetHistory(own);
+    }
+
+    /// Whether the leader's recovery has given up writes of this server, or the leader lacks this server's
+    /// ended fork.
+    private boolean hasWritesThatForkLacks() {
+        Fork own = fork.current();
+        if (nextFork.kind() == Fork.Kind.RECOVERY && history.currentEpoch() < nextFork.firstEpoch()) {
+            return NewestChange.in(history.tree()).isAfter(nextFork.baseZxid());
+        }
+        return own.written()
+                && own.name() != nextFork.name()
+                && history.lastLogged().epoch() <= own.lastEpoch();
+    }
+
+    private void forgetHistory(HistorySummary own) {
         marks.forgetOthers();
         rollbacks.forgetOwnHistory();
         reports.forgetHistory(own.epoch());
@@ -113,9 +260,18 @@ public final class Joining {
         publish.run();
     }
 
+    /// The leader's history is queued for the disk, and its epoch comes next.
+    ///
+    /// @param config the leader's configuration
+    public void onNewLeader(String config) {
+        configs.onLeadersConfig(config);
+        fork.set(nextFork);
+    }
+
     /// This server has a leader's history and epoch on disk.
     public void onSynchronized() {
         right.onSynchronized();
+        forks.onSynchronized();
         lineage.onSynchronized();
         if (lineage.hasTxns() || self.equals(election.leader())) {
             reports.enroll(election.leader());

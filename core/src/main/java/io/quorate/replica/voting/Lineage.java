@@ -4,6 +4,7 @@ import io.quorate.model.ServerId;
 import io.quorate.model.Stat;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.Fork;
 import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.HistorySummary.Origin;
 import io.quorate.protocol.peer.PeerReport;
@@ -14,6 +15,7 @@ import io.quorate.replica.Rejoin;
 import io.quorate.replica.Settings;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.OwnFork;
 import io.quorate.replica.state.PeerReports;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.tree.Tree;
@@ -43,6 +45,7 @@ public final class Lineage {
     private final Membership membership;
     private final PeerReports reports;
     private final Marks marks;
+    private final OwnFork fork;
     private final VotingRight right;
     private final boolean comparesHistories;
     private final ReplicaClock clock;
@@ -62,10 +65,12 @@ public final class Lineage {
             Membership membership,
             PeerReports reports,
             Marks marks,
+            OwnFork fork,
             VotingRight right,
             ReplicaClock clock) {
         this.marks = marks;
         this.right = right;
+        this.fork = fork;
         self = settings.self();
         comparesHistories = settings.guards().healsFromPeers() && !settings.standalone();
         this.readable = readable;
@@ -128,7 +133,7 @@ public final class Lineage {
                 state instanceof VotingState.Voting,
                 false,
                 isWritten,
-                reports.recoveredEpoch() == 0 && (isYoung || !isWritten));
+                reports.recoveredEpoch() == 0 && fork.current().kind() == Fork.Kind.ALONE && (isYoung || !isWritten));
     }
 
     boolean hasTxns() {
@@ -138,6 +143,10 @@ public final class Lineage {
     /// Whether the report has the id for learners to adopt.
     boolean offersId() {
         return isLeading || hasTxns();
+    }
+
+    boolean isLeading() {
+        return isLeading;
     }
 
     void setLeading(boolean leading) {
@@ -191,22 +200,27 @@ public final class Lineage {
             return last == null ? null : summaryIn(last.report());
         }
         Vote vote = last.vote();
-        Origin origin = new Origin(last.report().historyId(), last.report().historyId() == 0 ? Long.MAX_VALUE : 0);
         return last.report().rejoining() || vote.zxid().equals(Zxid.UNKNOWN)
                 ? null
-                : new HistorySummary(
-                        origin,
-                        vote.peerEpoch(),
-                        vote.zxid(),
-                        Zxid.ZERO,
-                        true,
-                        false,
-                        vote.zxid().isAfter(Zxid.ZERO),
-                        true);
+                : summaryOf(last.report().historyId(), vote.peerEpoch(), vote.zxid());
+    }
+
+    static HistorySummary summaryOf(long historyId, long epoch, Zxid last) {
+        Origin origin = new Origin(historyId, historyId == 0 ? Long.MAX_VALUE : 0);
+        return new HistorySummary(origin, epoch, last, Zxid.ZERO, true, false, last.isAfter(Zxid.ZERO), true);
     }
 
     boolean isForeign(@Nullable HistorySummary theirs) {
         return comparesHistories && theirs != null && theirs.isForeignTo(summary());
+    }
+
+    /// Whether nothing shows that the sender of a report has this server's history.
+    boolean isUnrelatedTo(PeerReport theirs) {
+        HistorySummary theirHistory = summaryIn(theirs);
+        Fork theirFork = theirs.forkOrNone();
+        return theirHistory != null
+                && (theirHistory.origin().historyId() != reports.historyId()
+                        || (theirFork.open() && !theirFork.isSharedBy(fork.current())));
     }
 
     /// A common epoch proves a common history, whatever a wrong clock has put into its znodes.
@@ -218,9 +232,9 @@ public final class Lineage {
                 : theirs;
     }
 
-    /// Whether the roster in a report applies to this server. The roster of a foreign history applies only if it has a
-    /// new recovery, which decides between the two histories. If that roster already lists this server's id, the
-    /// recovery was in another ensemble. An empty server may pass such a roster on.
+    /// Whether the roster in a report applies to this server. The roster of a foreign history applies only if
+    /// it has a new recovery, which decides between the two histories. If that roster already lists this
+    /// server's id, the recovery was in another ensemble. An empty server may pass such a roster on.
     boolean isAboutOwnHistory(PeerReport theirs, boolean isForeign) {
         if (theirs.recoveredEpoch() <= history.currentEpoch()) {
             return !isForeign;
@@ -248,7 +262,6 @@ public final class Lineage {
     /// @param isGone does not apply to a damaged voter, which exits while it waits
     RollCall rollCall(HistorySummary own, PeerReport ownReport, Predicate<ServerId> isGone) {
         List<RollCall.Answer> answers = new ArrayList<>();
-        boolean missesWrites = false;
         for (ServerId voter : membership.configurations().voterIds()) {
             ElectionNotification last = notifications.get(voter);
             HistorySummary theirs = summaryOf(voter);
@@ -260,11 +273,9 @@ public final class Lineage {
                     && (theirs.damaged() || !isGone.test(voter))
                     && membership.hasVotersOf(last.config())) {
                 answers.add(new RollCall.Answer(voter, theirs, last.report()));
-            } else {
-                missesWrites |= theirs != null && theirs.written();
             }
         }
-        return new RollCall(membership.configurations(), answers, reports.recoveredEpoch(), missesWrites);
+        return new RollCall(membership.configurations(), answers, ownReport.recoveredEpoch());
     }
 
     /// Whether all known servers vote, with the history `own`. That is the usual case, and cheaper than a roll call.

@@ -155,6 +155,14 @@ final class Marks {
         return theirs != null && !Collections.disjoint(epochs, theirs.epochs());
     }
 
+    /// Whether the last epoch in which this server has txns is a part of the history of `member`.
+    boolean isLastEpochKnownTo(@Nullable ServerId member) {
+        return member != null
+                && !epochs.isEmpty()
+                && epochs.getLast().epoch() >= history.lastLogged().epoch()
+                && reportedEpochs.getOrDefault(member, List.of()).contains(epochs.getLast());
+    }
+
     /// Whether this server had come further than its files show. True only once for each mark.
     boolean takeProofOfRollback(Mark known) {
         long epoch = accounted.zxid().epoch();

@@ -2,6 +2,7 @@ package io.quorate.replica.voting;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.Fork;
 import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.PeerReport;
 import io.quorate.replica.Impasse;
@@ -17,52 +18,102 @@ import org.jspecify.annotations.Nullable;
 /// Compares the histories of the looking voters, if those that may vote are no quorum. With every voter present, the
 /// best history is chosen: waiting cannot bring a better one.
 final class RollCall {
-    /// The order of an election, except that any history with writes beats one without.
-    private static final Comparator<HistorySummary> ORDER = Comparator.comparing(HistorySummary::written)
-            .thenComparingLong(HistorySummary::epoch)
-            .thenComparing(HistorySummary::last)
-            .thenComparing(history -> !history.damaged())
-            .thenComparingLong(history -> history.origin().historyId());
+    /// The order of an election, except that any history with writes beats one without, and that a fork counts
+    /// by its base. A fork with writes of its own is a little better than its base, and one without is a little
+    /// worse.
+    static final Comparator<Answer> ORDER = Comparator.comparing(
+                    (Answer answer) -> answer.history().written())
+            .thenComparingLong(answer -> answer.shared().epoch())
+            .thenComparing(answer -> answer.shared().last())
+            .thenComparing(Answer::hasOwnWrites)
+            .thenComparing(answer -> !answer.history().damaged())
+            .thenComparing(answer -> !answer.fork().open())
+            .thenComparingLong(answer -> answer.history().epoch())
+            .thenComparing(answer -> answer.history().last());
 
     record Answer(ServerId voter, HistorySummary history, PeerReport report) {
+        Fork fork() {
+            return report.forkOrNone();
+        }
+
+        HistorySummary shared() {
+            return fork().sharedPartOf(history);
+        }
+
+        boolean hasOwnWrites() {
+            return fork().open() && fork().written();
+        }
+
         private boolean isAbandoned() {
             return history.epoch() < report.recoveredEpoch();
         }
 
-        /// A server that has only run standalone has acknowledged nothing to an absent voter.
-        private boolean wasNeverMember() {
-            return report.enrolledVoters().isEmpty()
-                    && (history.votes() || (history.origin().historyId() != 0 && !history.written()));
+        /// Whether a quorum has committed the writes in this history, or the server alone. A restore only
+        /// copies them.
+        private boolean hasAcknowledgedWrites() {
+            return history.written() && (!fork().open() || fork().written() || fork().hasBase());
+        }
+
+        /// Whether the operator must choose between this history and the better one.
+        private boolean conflictsWith(Answer better) {
+            return (hasOwnWrites() && !sharesFork(better))
+                    || (hasAcknowledgedWrites() && history.isForeignTo(better.history));
+        }
+
+        private boolean votesFor(Answer candidate) {
+            if (sharesFork(candidate)) {
+                return history.votes();
+            }
+            return history.votes()
+                    && !fork().open()
+                    && !history.isForeignTo(candidate.history)
+                    && !(candidate.fork().open() && history.isBeyond(candidate.shared()));
+        }
+
+        private boolean supportsAsFork(Answer candidate) {
+            return fork().open() && !history.votes() && !report.rejoining() && !shared().isBeyond(candidate.shared());
+        }
+
+        private boolean sharesFork(Answer other) {
+            return (fork().open() && new ForkRules(this).isSharedBy(other))
+                    || (other.fork().open() && new ForkRules(other).isSharedBy(this));
         }
     }
 
     private final Configurations configurations;
     private final List<Answer> answers;
     private final long recoveredEpoch;
-    private final boolean awaitsAll;
 
     /// @param answers in the order of the voters' ids, with this server's
-    /// @param missesWrites whether a voter without an answer is known to have writes
-    RollCall(Configurations configurations, List<Answer> answers, long recoveredEpoch, boolean missesWrites) {
+    RollCall(Configurations configurations, List<Answer> answers, long recoveredEpoch) {
         this.configurations = configurations;
         this.answers = answers;
         this.recoveredEpoch = recoveredEpoch;
-        awaitsAll = missesWrites || !answers.stream().allMatch(Answer::wasNeverMember);
     }
 
     /// Whether a quorum is present, but no quorum of it votes with one history.
     boolean isNeeded() {
         return configurations.isQuorum(voters(answer -> true))
-                && answers.stream().map(Answer::history).noneMatch(one -> one.votes() && canBeElected(one));
+                && answers.stream().noneMatch(one -> canBeElected(one, answer -> answer.votesFor(one)));
+    }
+
+    /// Whether the voters can elect no leader, not even with the votes that forks cast by their bases.
+    boolean isAwaited() {
+        return isNeeded()
+                && answers.stream()
+                        .noneMatch(
+                                one -> canBeElected(one, answer -> answer.votesFor(one) || answer.supportsAsFork(one)));
     }
 
     /// A server without a history fits every other, but cannot unite two.
-    private boolean canBeElected(HistorySummary candidate) {
-        Predicate<Answer> fits =
-                answer -> answer.history().votes() && !answer.history().isForeignTo(candidate);
-        List<HistorySummary> electors =
-                answers.stream().filter(fits).map(Answer::history).toList();
-        return configurations.isQuorum(voters(fits))
+    private boolean canBeElected(Answer candidate, Predicate<Answer> fits) {
+        List<HistorySummary> electors = answers.stream()
+                .filter(fits)
+                .map(Answer::history)
+                .filter(HistorySummary::votes)
+                .toList();
+        return candidate.history().votes()
+                && configurations.isQuorum(voters(fits))
                 && electors.stream().noneMatch(one -> electors.stream().anyMatch(one::isForeignTo));
     }
 
@@ -73,7 +124,8 @@ final class RollCall {
                 Comparator.comparing((Answer answer) -> !answer.isAbandoned())
                         .thenComparing(answer -> answer.history().written())
                         .thenComparing(this::mayLead)
-                        .thenComparing(Answer::history, ORDER));
+                        .thenComparing(ORDER)
+                        .thenComparingLong(answer -> answer.history().origin().historyId()));
     }
 
     private boolean mayLead(Answer answer) {
@@ -90,13 +142,27 @@ final class RollCall {
         Predicate<Answer> hasWrites = answer -> answer.history().written() && !answer.isAbandoned();
         List<ServerId> absent = new ArrayList<>(configurations.voterIds());
         absent.removeAll(voters(answer -> true));
-        if (answers.stream().filter(hasWrites).map(Answer::history).anyMatch(history::isForeignTo)) {
+        long restores = answers.stream()
+                .filter(hasWrites)
+                .map(Answer::fork)
+                .filter(fork -> fork.open() && fork.kind() == Fork.Kind.RESTORE)
+                .map(Fork::name)
+                .distinct()
+                .count();
+        boolean differ =
+                restores > 1 || answers.stream().filter(hasWrites).anyMatch(answer -> answer.conflictsWith(best));
+        // With the absent voters, the ensemble may have a quorum that needs no fork.
+        if (differ
+                && (absent.isEmpty()
+                        || answers.stream().noneMatch(answer -> answer.fork().open()))) {
             return impasse(Cause.DIFFERENT_HISTORIES, voters(hasWrites));
-        } else if (!absent.isEmpty() && awaitsAll) {
+        } else if (!absent.isEmpty()) {
             return impasse(Cause.ABSENT_VOTERS, absent);
         } else if (history.damaged()
                 || answers.stream()
-                        .anyMatch(answer -> answer.history().committed().isAfter(history.last()))) {
+                        .anyMatch(answer -> answer.history()
+                                .committed()
+                                .isAfter(best.shared().last()))) {
             return impasse(
                     Cause.DAMAGED_FILES, voters(answer -> answer.history().damaged()));
         }

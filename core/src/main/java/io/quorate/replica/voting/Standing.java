@@ -1,6 +1,7 @@
 package io.quorate.replica.voting;
 
 import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.PeerMessage;
@@ -14,13 +15,16 @@ import io.quorate.replica.Rejoining;
 import io.quorate.replica.Settings;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.Oracle;
 import io.quorate.replica.state.Outbox;
+import io.quorate.replica.state.OwnFork;
 import io.quorate.replica.state.PeerReports;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.voting.VotingState.Abstaining;
 import io.quorate.replica.voting.VotingState.Voting;
 import io.quorate.session.LocalSessions;
 import io.quorate.zab.election.Election;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +38,9 @@ public final class Standing {
     private final History history;
     private final Membership membership;
     private final PeerReports reports;
+    private final OwnFork fork;
+    private final ForkElection forks;
+    private final ForkConfigs configs;
     private final VotingRight right;
     private final Joining joining;
     private final Lineage lineage;
@@ -44,10 +51,12 @@ public final class Standing {
     private final ReplicaClock clock;
     private final Outbox outbox;
     private final boolean mayStartEmpty;
+    private final boolean isReconfigurable;
 
     private @Nullable Impasse impasse;
     private PeerReport report = PeerReport.NONE;
     private boolean isUnannounced;
+    private boolean hasWrongTree;
 
     public Standing(
             Settings settings,
@@ -55,6 +64,8 @@ public final class Standing {
             History history,
             Membership membership,
             PeerReports reports,
+            OwnFork fork,
+            Oracle oracle,
             LocalSessions localSessions,
             Election election,
             ReplicaClock clock,
@@ -63,17 +74,43 @@ public final class Standing {
         this.history = history;
         this.membership = membership;
         this.reports = reports;
+        this.fork = fork;
+        isReconfigurable = settings.membership().reconfigurable();
         this.election = election;
         this.clock = clock;
         this.outbox = outbox;
         mayStartEmpty = recovered.mayStartEmpty();
         marks = new Marks(self, recovered, history, membership, reports);
         right = new VotingRight(self, recovered, history, membership, reports, localSessions, outbox);
-        lineage = new Lineage(settings, recovered.readable(), history, membership, reports, marks, right, clock);
+        lineage = new Lineage(settings, recovered.readable(), history, membership, reports, marks, fork, right, clock);
+        if (marks.wasStandalone()) {
+            HistorySummary own = lineage.summary();
+            long historyId = own.origin().historyId();
+            fork.onFoundStandalone(historyId == 0 ? own.origin().oldestMillis() : historyId, own.written());
+        }
+        if (fork.isOpen()) {
+            membership.forgetRecoveredTree();
+        }
+        forks = new ForkElection(self, recovered, fork, right, lineage, history, membership, reports, oracle);
+        configs = new ForkConfigs(fork, forks, history, membership, reports);
         announcer = new MarkAnnouncer(settings, marks, election, clock, outbox, this::updateSupportAndReport);
         rollbacks = new Rollbacks(settings, marks, history, election, clock, outbox, announcer);
         joining = new Joining(
-                settings, right, lineage, marks, rollbacks, reports, membership, election, outbox, this::publish);
+                settings,
+                right,
+                lineage,
+                marks,
+                rollbacks,
+                fork,
+                forks,
+                configs,
+                reports,
+                history,
+                membership,
+                election,
+                outbox,
+                this::publish);
+        forks.review();
         updateSupportAndReport();
     }
 
@@ -83,6 +120,23 @@ public final class Standing {
 
     public MarkAnnouncer announcer() {
         return announcer;
+    }
+
+    public ForkConfigs configs() {
+        return configs;
+    }
+
+    public ForkElection forks() {
+        return forks;
+    }
+
+    /// Whether this server's tree is known to differ from its last leader's. As a leader it would spread that tree.
+    public boolean hasWrongTree() {
+        return hasWrongTree;
+    }
+
+    public void setWrongTree(boolean isWrong) {
+        hasWrongTree = isWrong;
     }
 
     public Joining joining() {
@@ -100,6 +154,7 @@ public final class Standing {
     public boolean onNotification(ServerId from, ElectionNotification notification, boolean isBroadcasting) {
         if (isOtherMember(from)) {
             lineage.onNotification(from, notification);
+            forks.onNotification(from, notification);
             if (isBroadcasting && from.equals(election.leader()) && joining.knowsItsLeader()) {
                 lineage.adoptIdOf(from);
             }
@@ -114,25 +169,61 @@ public final class Standing {
 
     private boolean onReport(ServerId from, PeerReport theirs, @Nullable HistorySummary theirHistory) {
         VotingState before = state();
-        boolean isForeign = lineage.isForeign(theirHistory);
+        boolean wasOutvoted = forks.isOutvoted();
         reports.onReport(from, theirs, clock.wallMillis());
         if (rollbacks.isEnabled() && isOtherMember(from)) {
-            if (lineage.isAboutOwnHistory(theirs, isForeign)) {
-                reports.onRoster(from, theirs);
-            }
-            abstainByRoster(from);
-            Progress progress = theirs.progress();
-            if (isForeign) {
-                // The marks of a foreign history are of other servers with the same ids.
-                announcer.onReport(from, progress == null ? null : new Progress(Map.of(), progress.epochs()));
-                abstainIfForeignWins(from, Objects.requireNonNull(theirHistory), theirs.recoveredEpoch());
+            if (fork.isOpen() && !right.isRejoining() && !forks.isSharedBy(from)) {
+                onReportOutsideFork(from, theirs);
             } else {
-                announcer.onReport(from, progress);
-                abstainIfOlderCopy(from, progress);
+                onReportOfMember(from, theirs, theirHistory);
             }
+            reviewForks();
         }
         publish();
-        return !state().equals(before);
+        return !state().equals(before) || wasOutvoted != forks.isOutvoted();
+    }
+
+    /// The roster and the marks describe the base at most, which `ForkRules` checks. Only a recovery overrules
+    /// a fork.
+    private void onReportOutsideFork(ServerId from, PeerReport theirs) {
+        announcer.onReport(from, withoutMarks(theirs.progress()));
+        if (lineage.isAboutOwnHistory(theirs, true)) {
+            reports.onRoster(from, theirs);
+            abstainByRoster(from);
+        }
+    }
+
+    private void onReportOfMember(ServerId from, PeerReport theirs, @Nullable HistorySummary theirHistory) {
+        boolean isForeign = lineage.isForeign(theirHistory);
+        if (lineage.isAboutOwnHistory(theirs, isForeign)) {
+            reports.onRoster(from, theirs);
+        }
+        abstainByRoster(from);
+        // The marks of a foreign history are of other servers with the same ids.
+        announcer.onReport(from, isForeign ? withoutMarks(theirs.progress()) : theirs.progress());
+        if (!isForeign) {
+            abstainIfOlderCopy(from, theirs.progress());
+        }
+        if (theirHistory != null && state() instanceof Voting) {
+            abstainIfOtherHistoryWins(from, theirs, theirHistory);
+        }
+    }
+
+    private static @Nullable Progress withoutMarks(@Nullable Progress progress) {
+        return progress == null ? null : new Progress(Map.of(), progress.epochs());
+    }
+
+    /// A learner keeps the vote with which it has chosen its leader.
+    private void reviewForks() {
+        if (election.isSearching() || (fork.isOpen() && lineage.isLeading() && !announcer.isBroadcasting())) {
+            forks.review();
+        }
+    }
+
+    private void endForkIfShared() {
+        if (fork.isOpen() && isReconfigurable && announcer.isBroadcasting()) {
+            configs.endForkIfShared();
+        }
     }
 
     private void abstainByRoster(ServerId from) {
@@ -140,7 +231,7 @@ public final class Standing {
         if (lineage.summary().epoch() < reports.recoveredEpoch()) {
             // The operator has accepted the loss of this server's last txns.
             rollbacks.forgetOwnHistory();
-            if (state() instanceof Voting || state().reason() == Rejoin.OUTDATED) {
+            if (!right.isRejoining() || state().reason() == Rejoin.OUTDATED) {
                 right.abstain(
                         Transition.SUPERSEDED,
                         isEmpty ? Rejoin.EMPTY : Rejoin.SUPERSEDED,
@@ -168,13 +259,18 @@ public final class Standing {
     }
 
     /// No history yields to one that no roll call would choose: that of an observer, or from before a recovery.
-    private void abstainIfForeignWins(ServerId from, HistorySummary theirs, long recoveredEpoch) {
-        boolean mayWin = membership.configurations().isVoter(from) && theirs.epoch() >= recoveredEpoch;
+    private void abstainIfOtherHistoryWins(ServerId from, PeerReport theirReport, HistorySummary theirs) {
         HistorySummary own = lineage.summary();
-        if (own.votes() && mayWin && own.yieldsTo(theirs)) {
+        boolean mayWin = membership.configurations().isVoter(from) && theirs.epoch() >= theirReport.recoveredEpoch();
+        boolean isFork = theirReport.forkOrNone().open();
+        // A server without a leader may merely lag behind the first write.
+        boolean isUnused = own.provisional() && !own.written() && (lineage.isLeading() || announcer.isBroadcasting());
+        boolean yields = (own.yieldsTo(theirs) && !(isFork && reports.isEnrolled(from)))
+                || (isUnused && theirs.written() && !theirs.damaged() && lineage.isUnrelatedTo(theirReport));
+        if (mayWin && yields) {
             right.supersede(
                     "Server %s has another history, which this server lacked when it began its own".formatted(from));
-        } else if (own.votes()
+        } else if (theirs.isForeignTo(own)
                 && lineage.isServedByQuorum(
                         other -> other.isForeignTo(own) && (membership.isObserver() || !other.yieldsTo(own)))) {
             right.supersede("The ensemble has another history than this server's data directory");
@@ -185,16 +281,17 @@ public final class Standing {
     public boolean ignores(ServerId from, ElectionNotification notification) {
         HistorySummary sender =
                 isOtherMember(from) ? lineage.summaryOf(from) : lineage.summaryIn(notification.report());
-        return state() instanceof Voting
+        boolean isForeign = state() instanceof Voting
                 && election.isSearching()
                 && (votesWithForeign(sender)
                         || votesWithForeign(
                                 lineage.summaryOf(notification.vote().leader())));
+        return isForeign || (election.isSearching() && forks.ignores(notification));
     }
 
     /// Whether a learner has taken part in the election without knowing that its history is foreign.
     public boolean rejects(PeerMessage.LearnerInfo info) {
-        return votesWithForeign(lineage.summaryIn(info.report()));
+        return votesWithForeign(lineage.summaryIn(info.report())) || forks.rejects(info);
     }
 
     private boolean votesWithForeign(@Nullable HistorySummary theirs) {
@@ -207,19 +304,16 @@ public final class Standing {
 
     // ---- regaining the vote without a leader
 
-    /// Holds a roll call if one is needed. Returns the same as {@link #onNotification}.
+    /// Holds a roll call if one is needed, and reports what this server waits for. Returns the same as
+    /// {@link #onNotification}.
     public boolean holdRollCall() {
         VotingState before = state();
         Impasse found = null;
         if (election.isSearching() && history.isIdle() && rollbacks.isEnabled()) {
-            HistorySummary own = lineage.summary();
-            if (!lineage.isUndisputed(own)) {
-                // The answer of a voter that has left since still holds, but the operator cannot use that voter.
-                acceptRollCall(lineage.rollCall(own, report, voter -> false), own);
-                RollCall running = lineage.rollCall(own, report, election::isDisconnected);
-                found = running.isNeeded() ? running.impasse(mayStartEmpty) : null;
-            }
+            forks.review();
+            found = callVoters();
         }
+        found = found == null ? impasseOfSingleServers() : found;
         if (!Objects.equals(found, impasse)) {
             impasse = found;
             outbox.emit(new Effect.ImpasseChanged(found));
@@ -227,18 +321,45 @@ public final class Standing {
         return !state().equals(before);
     }
 
-    private void acceptRollCall(RollCall call, HistorySummary own) {
-        if (membership.configurations().isVoter(self)
-                && call.isNeeded()
-                && call.impasse(mayStartEmpty) == null
-                && right.acceptRollCall(call.best(), own)) {
-            publish();
+    private @Nullable Impasse callVoters() {
+        HistorySummary own = lineage.summary();
+        if (lineage.isUndisputed(own) || forks.electableRecovery() != null) {
+            return null;
         }
+        boolean isFork = fork.isOpen() && !right.isRejoining();
+        // The answer of a voter that has left since still holds, but the operator cannot use that voter.
+        RollCall call = lineage.rollCall(own, report, voter -> isFork && !forks.isConnected(voter));
+        if (membership.configurations().isVoter(self) && call.isNeeded() && call.impasse(mayStartEmpty) == null) {
+            if (isFork) {
+                forks.onRollCall(call.best());
+            } else if (right.acceptRollCall(call.best(), own)) {
+                publish();
+            }
+        }
+        RollCall running = lineage.rollCall(own, report, election::isDisconnected);
+        return running.isAwaited() ? running.impasse(mayStartEmpty) : null;
+    }
+
+    private @Nullable Impasse impasseOfSingleServers() {
+        if (!election.isSearching()) {
+            List<ServerId> waiting = forks.waitingPeers();
+            return waiting.isEmpty() || !announcer.isBroadcasting()
+                    ? null
+                    : new Impasse(Impasse.Cause.FORKED, waiting, waiting.getFirst(), Zxid.ZERO);
+        }
+        if (forks.isOutvoted() && forks.guardsWrites()) {
+            return new Impasse(Impasse.Cause.FORKED, List.of(self), self, Zxid.ZERO);
+        }
+        return hasWrongTree ? new Impasse(Impasse.Cause.WRONG_TREE, List.of(self), self, history.lastLogged()) : null;
     }
 
     /// This server begins to lead, or to look for a leader.
     public void setLeading(boolean leading) {
         lineage.setLeading(leading);
+        if (!leading && rollbacks.isEnabled()) {
+            endForkIfShared();
+            forks.review();
+        }
         if (leading) {
             rollbacks.onJoining();
         }
@@ -255,23 +376,27 @@ public final class Standing {
     /// Saves the roster, and updates what depends on it.
     public void publish() {
         reports.save();
+        fork.save();
         updateSupportAndReport();
     }
 
     private void updateSupportAndReport() {
         right.updateSupport();
-        PeerReport current =
-                reports.own(state() instanceof Abstaining, state() instanceof Voting && lineage.offersId());
-        isUnannounced |= !current.equals(report.with(false, null, null));
+        PeerReport current = reports.own(
+                state() instanceof Abstaining, state() instanceof Voting && lineage.offersId(), forks.hidesRecovery());
+        isUnannounced |= !current.equals(report.with(false, null, null).withFork(null));
         report = rollbacks.isEnabled()
                 ? current.with(state().reason() == Rejoin.OUTDATED, marks.toReport(), lineage.summary())
+                        .withFork(fork.current())
                 : current;
         election.notifier().setReport(report);
+        election.notifier().setHidesConfigVersion(configs.hidesVersion());
     }
 
     /// Sends a changed report to the other voters. Without an election they would not get it.
     public void announceChanges() {
         if (!reports.isEnrollmentCurrent()) {
+            endForkIfShared();
             // A reconfiguration can make this server a voter, or one of several, without a new synchronization.
             reports.enroll(election.leader());
             publish();
@@ -285,6 +410,6 @@ public final class Standing {
 
     /// @param hasLeader whether this server is in the broadcast phase, so that a quorum evidently exists
     public Rejoining rejoining(boolean hasLeader) {
-        return reports.rejoining(state().reason(), state() instanceof Abstaining, hasLeader);
+        return reports.rejoining(state().reason(), right.isRejoining() && state() instanceof Abstaining, hasLeader);
     }
 }

@@ -18,7 +18,10 @@ enum Transition {
     /// A roll call has found the best history, on this server or on another.
     ROLL_CALL,
 
-    /// A leader has admitted a damaged server, which is empty from now on.
+    /// The server is a fork that may not vote for itself, or it votes for a recovery that it does not obey yet.
+    FORK,
+
+    /// A leader has admitted a damaged server or a fork, which is empty from now on.
     SET_ASIDE,
 
     /// The server has a leader's history and epoch on disk.
@@ -31,6 +34,7 @@ enum Transition {
             case SUPERSEDED -> to instanceof Abstaining;
             case SUPPORT_CHANGED -> wasRejoining && !(to instanceof Voting) && to.reason() == from.reason();
             case ROLL_CALL -> wasRejoining && (to instanceof Voting || to instanceof Supporting);
+            case FORK -> !(to instanceof Voting) && to.reason() == from.reason();
             case SET_ASIDE -> wasRejoining && to.getClass() == from.getClass();
             case SYNCHRONIZED -> wasRejoining && to instanceof Voting;
         };

@@ -17,6 +17,7 @@ import io.quorate.replica.voting.VotingState.Voting;
 import io.quorate.session.LocalSessions;
 import io.quorate.zab.quorum.Configurations;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Keeps this server's {@link VotingState}, and makes each {@link Transition}.
 final class VotingRight {
@@ -28,6 +29,12 @@ final class VotingRight {
     private final Outbox outbox;
 
     private VotingState state;
+
+    /// Applies in place of `state` while a fork limits this server's vote. It is never saved.
+    private @Nullable VotingState limited;
+
+    /// Whether only the file `initialize` has confirmed the empty directory.
+    private boolean isInitialized;
 
     VotingRight(
             ServerId self,
@@ -44,6 +51,7 @@ final class VotingRight {
         this.localSessions = localSessions;
         this.outbox = outbox;
         state = initialState(recovered, reports.recoveredEpoch());
+        isInitialized = recovered.declaredNew();
     }
 
     /// {@link #updateSupport} ends the support for a recovery if this server has enrolled since that recovery.
@@ -57,11 +65,25 @@ final class VotingRight {
     }
 
     VotingState state() {
-        return state;
+        return limited == null ? state : limited;
+    }
+
+    boolean isRejoining() {
+        return !(state instanceof Voting);
+    }
+
+    /// @param next null if no fork limits this server
+    void limitTo(@Nullable VotingState next) {
+        if (next != null) {
+            Invariant.check(Transition.FORK.allows(state, next), "a fork limits %s to %s", state, next);
+        }
+        limited = next;
     }
 
     private void transitionTo(VotingState next, Transition transition) {
         Invariant.check(transition.allows(state, next), "%s leads from %s to %s", transition, state, next);
+        limited = next.reason() == state.reason() ? limited : null;
+        isInitialized = false;
         state = next;
         if (next instanceof Voting) {
             outbox.emit(new Effect.SaveRejoin(Rejoin.NONE));
@@ -70,9 +92,12 @@ final class VotingRight {
 
     /// Whether a vote with too few txns could lose a write. It cannot if another voter is in every quorum, because
     /// that voter has every committed txn.
+    ///
+    /// `initialize` does not make up for lost data: `zkServer-initialize.sh` is also run on the new disk of a
+    /// member.
     boolean mayLoseWrites() {
         Configurations configurations = membership.configurations();
-        return state.equals(new Voting(false))
+        return (state.equals(new Voting(false)) || (isInitialized && history.currentEpoch() == 0))
                 && configurations.voterIds().stream()
                         .noneMatch(voter -> !voter.equals(self) && configurations.isIndispensable(voter));
     }
@@ -152,6 +177,7 @@ final class VotingRight {
     }
 
     void onSynchronized() {
+        limited = null;
         if (!(state instanceof Voting)) {
             transitionTo(new Voting(false), Transition.SYNCHRONIZED);
         }

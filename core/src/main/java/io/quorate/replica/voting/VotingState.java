@@ -8,7 +8,7 @@ import java.util.List;
 /// A server's right to vote. {@link Transition} lists the changes; the argument is in `docs/decisions/healing.md`.
 public sealed interface VotingState {
 
-    /// Why the server is rejoining.
+    /// Why the server is rejoining. An intact fork that does not vote has {@link Rejoin#NONE}.
     Rejoin reason();
 
     /// The server votes with its own history, and may lead.
@@ -27,6 +27,6 @@ public sealed interface VotingState {
     /// The server cannot lead, and votes only for a history that has reached `epoch` and `zxid`. Such a history has all
     /// that this server has acknowledged and that still exists.
     ///
-    /// @param rollCall the voters among which that history is the best; empty if it is that of a recovery
+    /// @param rollCall the voters among which that history is the best; empty if no roll call has chosen it
     record Supporting(Rejoin reason, long epoch, Zxid zxid, List<ServerId> rollCall) implements VotingState {}
 }

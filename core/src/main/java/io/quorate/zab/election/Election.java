@@ -115,17 +115,24 @@ public final class Election {
     /// @param lastZxid the last durable zxid, or {@link Zxid#UNKNOWN} if this server must not vote
     public void lookForLeader(Zxid lastZxid, long currentEpoch, long nowNanos) {
         eligibility.reset(null);
-        beginSearch(lastZxid, currentEpoch, nowNanos);
+        beginSearch(lastZxid, currentEpoch, false, nowNanos);
+    }
+
+    /// Starts a new round in which a fork does not vote. It hides its epoch, which ZooKeeper before 3.6 would
+    /// adopt.
+    public void abstainAsFork(long nowNanos) {
+        eligibility.reset(null);
+        beginSearch(Zxid.UNKNOWN, 0, true, nowNanos);
     }
 
     /// Starts a new round in which the server is no candidate, and votes only for a history that has reached
     /// `epoch` and `zxid`.
     public void support(long epoch, Zxid zxid, long nowNanos) {
         eligibility.reset(new Vote(NO_CANDIDATE, zxid, 0, epoch));
-        beginSearch(Zxid.ZERO, 0, nowNanos);
+        beginSearch(Zxid.ZERO, 0, false, nowNanos);
     }
 
-    private void beginSearch(Zxid lastZxid, long currentEpoch, long nowNanos) {
+    private void beginSearch(Zxid lastZxid, long currentEpoch, boolean isFork, long nowNanos) {
         state = ServerState.LOOKING;
         searching = true;
         alone = false;
@@ -146,6 +153,9 @@ public final class Election {
         } else if (mayVote()) {
             output.explain(Sentence.of(
                     "round %d: votes for itself (history up to zxid %s of epoch %d)", round, lastZxid, currentEpoch));
+        } else if (isFork) {
+            output.explain(Sentence.of(
+                    "has run alone, or was restored or recovered: first compares its history with the others'"));
         } else {
             output.explain(
                     Sentence.of("may have lost data, and does not vote: waits for the others to elect a leader"));

@@ -30,6 +30,7 @@ public final class Notifier {
     /// Of the active configuration. Writing it for each notification took 3 % of a simulation's time.
     private String configText;
 
+    private boolean hidesConfigVersion;
     private PeerReport report = PeerReport.NONE;
 
     Notifier(ServerId self, Election election, Configurations configurations, int maxTxnBytes, ElectionOutput output) {
@@ -42,7 +43,15 @@ public final class Notifier {
 
     void setConfigurations(Configurations updated) {
         configurations = updated;
-        configText = updated.current().text();
+        configText = (hidesConfigVersion ? updated.current().withVersion(0) : updated.current()).text();
+    }
+
+    /// Without a version, no other server adopts this server's configuration.
+    public void setHidesConfigVersion(boolean hides) {
+        if (hides != hidesConfigVersion) {
+            hidesConfigVersion = hides;
+            setConfigurations(configurations);
+        }
     }
 
     /// Sets what later notifications say about this server.

@@ -89,7 +89,7 @@ final class TaggedFieldsTest {
     void theBlockKeepsItsBytesAndNeedsNoTrailers() {
         var capabilities = new PeerCapabilities(Set.of(Feature.values()), 1 << 20, 800, 1000);
         var fields = new TaggedFields(capabilities, true, REPORT.with(true, Progress.NONE, null), PART, "");
-        String block = block("00000001 00000008 000000000000003f"
+        String block = block("00000001 00000008 000000000000007f"
                 + "00000002 00000004 00100000"
                 + "00000003 00000004 00000320"
                 + "00000004 00000004 000003e8"
@@ -142,7 +142,8 @@ final class TaggedFieldsTest {
                 "version=0",
                 SERVER,
                 true,
-                REPORT.with(true, PROGRESS, history),
+                REPORT.with(true, PROGRESS, history)
+                        .withFork(new Fork(-1, Fork.Kind.RECOVERY, 3, 4, 2, Zxid.of(2, 5), true, false, true)),
                 "version=1");
 
         assertThat(ElectionCodec.write(full)).startsWith(hex(hex(ElectionCodec.write(plain)) + TXN_LIMIT + FLAG));
@@ -156,9 +157,9 @@ final class TaggedFieldsTest {
         assertThat(ZooKeeperJute.read(Arrays.copyOf(dataOf(learner), 20), new LearnerInfo()))
                 .isEqualTo(new LearnerInfo(1, 0x10000, 0));
         assertThat(dataOf(learner)).startsWith(hex("0000000000000001 00010000 0000000000000000" + TXN_LIMIT + FLAG));
-        assertThat(dataOf(new PeerMessage.LeaderInfo(1, 0x10000, false, LEADER, 5_000)))
+        assertThat(dataOf(new PeerMessage.LeaderInfo(1, 0x10000, false, LEADER, 5_000, Fork.NONE)))
                 .startsWith(hex("00010000 0000000000000000" + FLAG));
-        assertThat(dataOf(new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.of(3), PART)))
+        assertThat(dataOf(new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.of(3), PART, true)))
                 .startsWith(hex("00000003" + FLAG + PART_BYTES));
         assertThat(dataOf(new PeerMessage.Snap(Zxid.ZERO, PART))).startsWith(hex(FLAG + PART_BYTES));
     }

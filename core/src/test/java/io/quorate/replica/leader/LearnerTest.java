@@ -14,7 +14,7 @@ class LearnerTest {
     private static PeerMessage.LeaderInfo leaderInfo(int protocolVersion) {
         Learner learner = new Learner(new LinkId(1), new Outbox(), 0);
         learner.onLearnerInfo(new PeerMessage.LearnerInfo(false, 6, new ServerId(1), protocolVersion, 0));
-        return learner.leaderInfo(7, PeerCapabilities.of(Feature.EXTENSIONS, Feature.FAILOVER), 5_000);
+        return learner.leaderInfo(7, PeerCapabilities.of(Feature.EXTENSIONS, Feature.FAILOVER), 5_000, null);
     }
 
     /// A server that supports 40-bit counters reads a number after the version as the first epoch with such

@@ -22,6 +22,13 @@ public final class ImpasseAdvice {
             case DAMAGED_FILES ->
                 Sentence.of(
                         "The newest data is in damaged files. To go on from what can be read, %s", command(impasse));
+            case FORKED ->
+                Sentence.of(
+                        "Choose which data to keep. To keep the ensemble's data, stop the waiting servers (%s), move their version-2 aside, and start them. To keep the data of a waiting voter, do that on all other servers.",
+                        servers);
+            case WRONG_TREE ->
+                Sentence.of(
+                        "This server's znodes differ from its last leader's, so it does not lead. Start the other voters. To let it lead with what its files contain, restart it.");
             case NO_HISTORY ->
                 Sentence.of(
                         "No voter has a history with which it may lead. Bring the data directories back, or %s",

@@ -14,6 +14,14 @@ public record RejoiningCheck(Supplier<Rejoining> state, Supplier<@Nullable Impas
 
     @Override
     public List<Condition> evaluate() {
+        Impasse impasse = impasses.get();
+        if (impasse != null && impasse.cause() == Impasse.Cause.FORKED) {
+            return List.of(ConditionKind.REJOINING.with(
+                    Sentence.of(
+                            "Servers that have acknowledged writes without the ensemble do not join it: %s.",
+                            Amounts.list(impasse.servers())),
+                    ImpasseAdvice.of(impasse)));
+        }
         Rejoining now = state.get();
         if (now.lacksQuorum()) {
             return List.of(

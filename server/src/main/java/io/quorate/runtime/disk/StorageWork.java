@@ -2,6 +2,7 @@ package io.quorate.runtime.disk;
 
 import io.quorate.model.Invariant;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.Fork;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
@@ -84,7 +85,8 @@ public record StorageWork(
                 directory.progress().read(),
                 directory.settings().forceSync(),
                 directory.settings().autocreateDatabase(),
-                directory.damage() == null ? Recovered.ReadablePart.NONE : ReadableHistory.partOf(directory));
+                directory.damage() == null ? Recovered.ReadablePart.NONE : ReadableHistory.partOf(directory),
+                new ForkFile(directory.forkFile()).read());
     }
 
     private static Rejoin rejoinOf(DataDirectory directory, RecoveredState<Tree> loaded) {
@@ -148,6 +150,13 @@ public record StorageWork(
             case Effect.SavePeerTxnLimits(var bytes) ->
                 directory.peerTxnLimits().write(bytes);
             case Effect.SaveRoster(Roster roster) -> new RosterFile(directory.rosterFile()).write(roster);
+            case Effect.SaveFork(Fork fork) -> new ForkFile(directory.forkFile()).write(fork);
+            case Effect.ResetEpochs(long accepted) -> {
+                // A mark of the forgotten epochs would seem to be of the leader's epoch with the same number.
+                directory.progress().delete();
+                directory.epochs().reset(accepted);
+                done.accept(new Event.EpochsSaved(accepted, 0));
+            }
             case Effect.SaveRejoin(Rejoin rejoin) -> save(rejoin);
             case Effect.KeepLostWrites(Zxid committed, Zxid snapshot) -> keep(committed, snapshot);
             case Effect.TruncateLog(Zxid zxid) -> truncate(zxid);

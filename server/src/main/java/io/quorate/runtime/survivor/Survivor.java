@@ -4,11 +4,13 @@ import io.quorate.model.Invariant;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.Fork;
 import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.replica.Roster;
 import io.quorate.replica.voting.Lineage;
+import io.quorate.runtime.disk.ForkFile;
 import io.quorate.runtime.disk.ReadableHistory;
 import io.quorate.runtime.disk.RosterFile;
 import io.quorate.storage.Disk;
@@ -26,6 +28,7 @@ import io.quorate.storage.log.LogFile;
 import io.quorate.storage.snapshot.SnapshotFile;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
+import io.quorate.zab.quorum.EnsembleConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,6 +42,16 @@ import java.util.TreeSet;
 /// `recover`, the files are unchanged, or have a {@link RecoveryMarker} until both calls are repeated.
 public final class Survivor implements AutoCloseable {
 
+    /// What the command knows about the ensemble.
+    ///
+    /// @param members the configuration before the recovery
+    /// @param seenEpoch the highest epoch with which another member votes; 0 if there is none
+    public record Ensemble(ServerId self, EnsembleConfig members, long seenEpoch) {
+        private boolean hasOtherMembers() {
+            return members.members().size() > 1;
+        }
+    }
+
     private final Disk disk;
     private final Path snapshots;
     private final DataDirectory directory;
@@ -48,6 +61,7 @@ public final class Survivor implements AutoCloseable {
     private final long currentEpoch;
     private final long highestEpoch;
     private final long recoveredEpoch;
+    private final Fork fork;
     private final boolean isRejoining;
     private final boolean isInterrupted;
 
@@ -66,6 +80,7 @@ public final class Survivor implements AutoCloseable {
                         lastEpoch, inspection.currentEpoch(snapshots).number().orElse(0))
                 : lastEpoch;
         recoveredEpoch = new RosterFile(directory.rosterFile()).read().recoveredEpoch();
+        fork = new ForkFile(directory.forkFile()).read();
         isRejoining = directory.rejoinMarker() != RejoinMarker.NONE;
         isInterrupted = marker.exists();
         long highest = Math.max(Math.max(currentEpoch, interruptedEpoch), recoveredEpoch);
@@ -124,6 +139,11 @@ public final class Survivor implements AutoCloseable {
         return !isRejoining && !isInterrupted && history.damage().isEmpty();
     }
 
+    /// It is open if this server has begun its current epoch without a quorum.
+    public Fork fork() {
+        return fork.at(currentEpoch);
+    }
+
     /// Whether an earlier recovery has left its {@link RecoveryMarker}.
     public boolean isInterrupted() {
         return isInterrupted;
@@ -147,7 +167,7 @@ public final class Survivor implements AutoCloseable {
     ///
     /// @param saveMembers writes the configuration, durably; see {@link RecoveredMembers}
     /// @throws StorageFailure if a file cannot be written
-    public void recover(long epoch, long wallMillis, Runnable saveMembers) {
+    public void recover(long epoch, Ensemble ensemble, long wallMillis, Runnable saveMembers) {
         Invariant.check(
                 epoch > highestEpoch || (epoch == highestEpoch && epoch == interruptedEpoch),
                 "a recovery at epoch %s after epoch %s",
@@ -156,6 +176,8 @@ public final class Survivor implements AutoCloseable {
         Zxid start = Zxid.startOf(epoch);
         try {
             marker.write(epoch);
+            Fork begun = forkAt(epoch, ensemble, wallMillis);
+            new ForkFile(directory.forkFile()).write(begun);
             replaceEpoch(EpochFiles.ACCEPTED, epoch);
             if (!history.tree().zxid().equals(start)) {
                 keepDamagedInstallation(epoch);
@@ -163,13 +185,30 @@ public final class Survivor implements AutoCloseable {
             }
             replaceEpoch(EpochFiles.CURRENT, epoch);
             RosterFile roster = new RosterFile(directory.rosterFile());
-            roster.write(new Roster(epoch, Set.of(), Map.of(), roster.read().historyId(), 0, 0));
+            roster.write(new Roster(
+                    begun.isOpenRecovery() ? epoch : 0,
+                    Set.of(),
+                    Map.of(),
+                    roster.read().historyId(),
+                    0,
+                    0));
             directory.saveRejoin(RejoinMarker.NONE);
             saveMembers.run();
             marker.remove();
         } catch (IOException failure) {
             throw new StorageFailure(Kind.DIRECTORY, "cannot write to " + snapshots, failure);
         }
+    }
+
+    /// Only the recovery of a voter binds other servers. An epoch that was begun alone is no base.
+    private Fork forkAt(long epoch, Ensemble ensemble, long wallMillis) {
+        boolean continues = fork().open() || (isInterrupted && fork.firstEpoch() == interruptedEpoch);
+        Fork begun = Fork.begin(Fork.Kind.RECOVERY, epoch, 31 * wallMillis + epoch)
+                .withBase(
+                        Math.max(ensemble.seenEpoch(), continues ? fork.baseEpoch() : currentEpoch),
+                        continues ? fork.baseZxid() : history.tree().zxid())
+                .withWritten(continues ? fork.written() : !ensemble.hasOtherMembers());
+        return ensemble.hasOtherMembers() && ensemble.members().isVoter(ensemble.self()) ? begun : begun.withoutBase();
     }
 
     /// Opening the directory has completed any installation that can be read.

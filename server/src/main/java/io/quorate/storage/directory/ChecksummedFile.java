@@ -70,7 +70,7 @@ public final class ChecksummedFile extends SmallFile {
     }
 
     /// Deletes the file durably, if it exists.
-    void delete() {
+    public void delete() {
         known = null;
         try {
             disk.deleteDurably(path);

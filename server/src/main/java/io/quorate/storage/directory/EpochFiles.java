@@ -71,6 +71,16 @@ public final class EpochFiles {
         updateAcceptedCopy();
     }
 
+    /// Lowers the epochs of a directory without txns, durably. No other server may rely on the old epochs.
+    public void reset(long promised) {
+        acceptedCopy.delete();
+        write(currentFile, 0);
+        current = 0;
+        write(acceptedFile, promised);
+        accepted = promised;
+        updateAcceptedCopy();
+    }
+
     /// Whether a txn or a snapshot of `epoch` needs {@link #adoptAround}.
     public boolean needsAdoption(long epoch) {
         return epoch > current && epoch <= accepted;

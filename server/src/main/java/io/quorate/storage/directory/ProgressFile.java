@@ -5,6 +5,7 @@ import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.peer.Progress;
 import io.quorate.storage.Disk;
+import io.quorate.storage.StorageFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.slf4j.Logger;
@@ -41,6 +42,15 @@ public record ProgressFile(Disk disk, Path path) {
         byte[] content = contentOf(progress);
         try (Disk.Output output = disk.exists(path) ? disk.open(path, 0) : disk.create(path)) {
             output.write(content, 0, content.length);
+        }
+    }
+
+    /// Durably.
+    public void delete() {
+        try {
+            disk.deleteDurably(path);
+        } catch (IOException cause) {
+            throw new StorageFailure(StorageFailure.Kind.DIRECTORY, "cannot delete " + path, cause);
         }
     }
 

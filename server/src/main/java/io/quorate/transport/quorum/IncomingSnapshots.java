@@ -26,7 +26,7 @@ public final class IncomingSnapshots {
     /// Adds the kept part of a snapshot to an ACKEPOCH; returns other messages unchanged. Thread-safe.
     public PeerMessage withReceivedPart(PeerMessage message) {
         return message instanceof PeerMessage.AckEpoch ack
-                ? new PeerMessage.AckEpoch(ack.lastZxid(), ack.currentEpoch(), received)
+                ? new PeerMessage.AckEpoch(ack.lastZxid(), ack.currentEpoch(), received, ack.needsSnapshot())
                 : message;
     }
 

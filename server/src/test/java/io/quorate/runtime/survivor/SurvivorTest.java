@@ -23,12 +23,17 @@ import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.storage.snapshot.SnapshotForm;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
+import io.quorate.zab.quorum.EnsembleConfig;
+import io.quorate.zab.quorum.Member;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -76,8 +81,16 @@ final class SurvivorTest {
 
     private void recover() {
         try (Survivor survivor = open()) {
-            survivor.recover(survivor.nextEpoch(SELF, 0), 0, () -> {});
+            survivor.recover(survivor.nextEpoch(SELF, 0), new Survivor.Ensemble(SELF, twoVoters(), 0), 0, () -> {});
         }
+    }
+
+    private static EnsembleConfig twoVoters() {
+        SortedMap<ServerId, Member> members = new TreeMap<>();
+        for (ServerId id : List.of(SELF, new ServerId(9))) {
+            members.put(id, new Member(id, "zk" + id, 2888, 3888, Member.Role.PARTICIPANT, null));
+        }
+        return new EnsembleConfig(members, 0);
     }
 
     private Recovered start() {

@@ -231,7 +231,8 @@ final class KeptSetsTest {
                 change.run();
                 return;
             } catch (FaultyDisk.PowerLost _) {
-                disk.crash(new Random(round), FaultyDisk.Unsynced.values()[round % 3]);
+                disk.crash(
+                        new Random(round), List.of(FaultyDisk.Unsynced.values()).get(round % 3));
             }
             data = start();
             change.run();

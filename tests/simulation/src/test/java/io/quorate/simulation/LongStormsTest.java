@@ -5,6 +5,7 @@ import static io.quorate.simulation.StormsTest.storms;
 
 import io.quorate.replica.Effect;
 import io.quorate.simulation.plan.StormOptions;
+import io.quorate.simulation.report.Counters;
 import io.quorate.simulation.report.Runs;
 import io.quorate.simulation.report.Shard;
 import io.quorate.simulation.world.CrashPoint;
@@ -28,6 +29,7 @@ final class LongStormsTest {
             "synchronization TRUNC+DIFF",
             "rejoin: stopped after its admission",
             "rejoin: given up without a quorum",
+            "rejoin: recognized as an older copy",
             "start refused",
             "session of the leader expired",
             "session of a follower expired",
@@ -53,7 +55,13 @@ final class LongStormsTest {
 
     @Test
     void stormsPassWithDisasters() throws InterruptedException {
-        pass(StormOptions.DEFAULT.withDisasters(), 200);
+        List<String> situations = List.of(
+                "older copy with its configuration files",
+                "older copy with the current configuration files",
+                "older copy after a recovery");
+        print(
+                "--disasters",
+                storms(StormOptions.DEFAULT.withDisasters()).cover(FIRST, 200, SEEDS_OF_A_SHARD, situations));
     }
 
     @Test
@@ -89,5 +97,6 @@ final class LongStormsTest {
 
     private static void print(String kind, Runs<RunResult> runs) {
         System.out.printf("Storms, %s, from seed %d: %s%n", kind, FIRST, runs.stormSummary());
+        System.out.print(runs.table(Counters.SKIPPED));
     }
 }

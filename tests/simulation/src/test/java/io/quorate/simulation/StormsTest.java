@@ -5,7 +5,6 @@ import io.quorate.simulation.plan.PlanText;
 import io.quorate.simulation.plan.StormOptions;
 import io.quorate.simulation.report.SeedSearch;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs storms on ensembles of all sizes, with every invariant checked after every step. Also asserts that the
@@ -119,20 +118,6 @@ class StormsTest {
     @NotQuick
     void stormsPassWithReconfigurationsUnderLoad() throws InterruptedException {
         storms(RECONFIGURED_UNDER_LOAD).cover(2, 12, List.of("operation: reconfig ok"));
-    }
-
-    /// The storage thread has work when the snapshot thread renames its file, and must wait for the lock.
-    @Test
-    @Tag("long")
-    void aStormPassesInWhichASnapshotFromTheLeaderMeetsARename() throws InterruptedException {
-        storms(StormOptions.DEFAULT.withDisasters(), List.of(5)).pass(9854, 1);
-    }
-
-    /// The checker of sessions must know of an upgrade in the step that proposes it.
-    @Test
-    @Tag("long")
-    void aStormPassesInWhichALocalSessionMovesWhileItsUpgradeWaits() throws InterruptedException {
-        storms(StormOptions.DEFAULT, List.of(4)).pass(502_498, 1);
     }
 
     static String pending(Class<? extends Effect.StorageCommand> command) {

@@ -3,8 +3,10 @@ package io.quorate.replica.roles.follower;
 import io.quorate.model.Sentence;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.protocol.peer.SnapshotPart;
 import io.quorate.replica.Event;
 import io.quorate.replica.learner.DeferredSnapshot;
+import io.quorate.replica.voting.Joining;
 import java.util.OptionalLong;
 
 /// Accepts the new epoch, which is a promise to ignore older leaders. Sends ACKEPOCH when that is durable, and waits
@@ -29,9 +31,12 @@ final class AcceptingEpoch extends FollowerPhase {
 
     FollowerPhase enter() {
         link.onLeaderInfo(leaderInfo.capabilities());
-        context.standing().joining().onAdmitted(leaderInfo.historyId());
+        Joining joining = context.standing().joining();
+        joining.onAdmitted(leaderInfo);
         long epoch = leaderInfo.newEpoch();
-        if (epoch == history.acceptedEpoch()) {
+        if (joining.discardsFork()) {
+            joining.discardFork(epoch);
+        } else if (epoch == history.acceptedEpoch()) {
             acknowledgeEpoch(OptionalLong.empty());
         } else {
             history.saveEpochs(epoch, history.currentEpoch());
@@ -56,7 +61,8 @@ final class AcceptingEpoch extends FollowerPhase {
         if (request != null) {
             link.send(request);
         } else if (deferredSnapshot.mayReportHistory(context.needsSnapshot(), currentEpoch.isPresent())) {
-            link.send(new PeerMessage.AckEpoch(history.lastLogged(), currentEpoch));
+            boolean isUnproven = context.standing().joining().isUnproven();
+            link.send(new PeerMessage.AckEpoch(history.lastLogged(), currentEpoch, SnapshotPart.NONE, isUnproven));
         } else {
             hidesTxns = history.lastLogged().isAfter(Zxid.ZERO);
             // A leader without txns would take an empty history for its own. No leader has a later epoch.

@@ -14,6 +14,7 @@ import io.quorate.replica.learner.DigestCheck;
 import io.quorate.replica.learner.RequestForwarding;
 import io.quorate.replica.state.AfterTxn;
 import io.quorate.replica.state.History;
+import io.quorate.replica.voting.Standing;
 import io.quorate.session.ExpiryTable;
 import io.quorate.tree.Applied;
 import java.util.function.Consumer;
@@ -23,6 +24,7 @@ import java.util.function.Consumer;
 final class CommittedTxns {
     private final ServerId self;
     private final History history;
+    private final Standing standing;
     private final RequestPipeline pipeline;
     private final RequestForwarding forwarding;
     private final ObserverMaster observers;
@@ -43,6 +45,7 @@ final class CommittedTxns {
             Consumer<Sentence> onMismatch) {
         self = context.settings().self();
         history = context.history();
+        standing = context.standing();
         expiries = context.expiries();
         this.pipeline = pipeline;
         this.forwarding = forwarding;
@@ -96,6 +99,7 @@ final class CommittedTxns {
         pipeline.onCommit(txn, applied);
         observers.onApplied(txn);
         if (!digests.verify(txn, applied.tree())) {
+            standing.setWrongTree(true);
             onMismatch.accept(Sentence.of("the tree differs from the leader's after txn %s", txn.zxid()));
         }
     }

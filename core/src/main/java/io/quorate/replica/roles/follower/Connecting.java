@@ -31,10 +31,12 @@ public final class Connecting extends FollowerPhase {
             link.onActivity();
             link.send(new PeerMessage.LearnerInfo(
                     role.isObserver(),
-                    history.acceptedEpoch(),
+                    acceptedEpoch(),
                     context.settings().self(),
                     PeerCodec.PROTOCOL_VERSION,
-                    context.membership().config().version(),
+                    context.standing().configs().hidesVersion()
+                            ? 0
+                            : context.membership().config().version(),
                     PeerCapabilities.ofServer(context.settings().txns().maxReadBytes())
                             .with(PeerCapabilities.Feature.EARLY_COMMITS, true)
                             .with(PeerCapabilities.Feature.CONTROL_CONNECTION, true)
@@ -52,7 +54,9 @@ public final class Connecting extends FollowerPhase {
         long epoch = info.newEpoch();
         if (info.longCounters()) {
             failForLongCounters();
-        } else if (epoch < history.acceptedEpoch()) {
+        } else if (context.standing().joining().refuses(info)) {
+            link.fail(Sentence.of("leader %s lacks the writes that this server has acknowledged alone", role.master()));
+        } else if (epoch < acceptedEpoch()) {
             link.fail(Sentence.of(
                     "leader %s proposes epoch %d, but the accepted epoch is already %d",
                     role.master(), epoch, history.acceptedEpoch()));
@@ -73,6 +77,10 @@ public final class Connecting extends FollowerPhase {
         } else {
             link.onBroken();
         }
+    }
+
+    private long acceptedEpoch() {
+        return context.standing().joining().discardsFork() ? 0 : history.acceptedEpoch();
     }
 
     private void failForLongCounters() {

@@ -15,9 +15,9 @@ final class ReceivingHistory extends LoggingPhase {
     @Override
     public FollowerPhase onEvent(Event event) {
         if (event instanceof Event.SnapshotReceived(LinkId id, var tree) && link.hasId(id)) {
-            context.standing().joining().abandonHistory(tree.zxid());
+            boolean keepsFiles = context.standing().joining().abandonHistory(tree.zxid());
             context.membership().proposeFromSnapshot(tree);
-            history.install(tree);
+            history.install(tree, keepsFiles);
             pipeline.onSnapshotReceived();
             proposals.startAt(tree.zxid());
         } else if (event instanceof Event.SnapshotTooLarge(LinkId id, long treeBytes) && link.hasId(id)) {
@@ -33,6 +33,7 @@ final class ReceivingHistory extends LoggingPhase {
             return this;
         }
         if (message instanceof PeerMessage.NewLeader newLeader) {
+            context.standing().joining().onNewLeader(newLeader.config());
             role.onNewLeader(newLeader.config());
             proposals.skipAcksOfCommitted();
             return new SavingHistory(this);

@@ -104,7 +104,8 @@ final class LearnerHandshakes {
         learner.send(learner.leaderInfo(
                 discovery.epoch(),
                 leadership.broadcast.capabilities(timeoutMillis),
-                context.reports().historyId()));
+                context.reports().historyId(),
+                context.fork().reportedAt(discovery.epoch())));
     }
 
     void onAckEpoch(Learner learner, PeerMessage.AckEpoch ack) {
@@ -112,6 +113,10 @@ final class LearnerHandshakes {
         if (learner.stage() != Learner.Stage.EPOCH_PROPOSED || server == null) {
             context.outbox().warn("Learner %s sent an unexpected ACKEPOCH; closed the link".formatted(server));
             learners.drop(learner);
+            return;
+        }
+        if (!discovery.hasQuorum() && context.standing().forks().rejects(server, ack)) {
+            learners.reject(learner, server, "it has txns that this leader lacks");
             return;
         }
         boolean mayFollow = discovery.onAckEpoch(server, learner.isObserver(), ack.lastZxid(), ack.currentEpoch());
@@ -132,7 +137,11 @@ final class LearnerHandshakes {
     // ---- synchronization
 
     void synchronize(Learner learner) {
-        if (proposals.early().mayBeAhead(learner) && !synchronizer.keepsHistory(learner)) {
+        // A snapshot would remove the proposals that the learner may have acknowledged.
+        boolean mayHavePending = learner.needsSnapshot()
+                && learner.lastZxid().isAfter(context.history().tree().zxid())
+                && learner.lastZxid().isAtMost(context.history().lastLogged());
+        if (mayHavePending || (proposals.early().mayBeAhead(learner) && !synchronizer.keepsHistory(learner))) {
             awaitingCommit.add(learner);
             return;
         }

@@ -21,6 +21,7 @@ final class Restoring extends Established {
     /// @return the zxid of the restored state
     Zxid install(Tree snapshot) {
         Tree restored = Restoration.of(snapshot, context.settings(), context.history(), context.membership(), clock);
+        context.fork().beforeRestoring(restored.zxid());
         context.history().replace(restored, Restoration.newestIn(snapshot));
         return restored.zxid();
     }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -19,8 +20,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Measures what early commits cost readers, with round trips of 80 ms. A client of a follower creates znodes. After
-/// each reply, it reads at another server. The property `baddays.home` names another release of Quorate.
+/// Early commits make reads neither slow nor stale, with round trips of 80 ms. A client of a follower
+/// creates znodes. After each reply, it reads at another server. The property `baddays.home` names
+/// another release of Quorate.
 @Tag("long")
 final class FarEnsembleTest extends OnTestbed {
 
@@ -29,16 +31,24 @@ final class FarEnsembleTest extends OnTestbed {
     /// Half a round trip: a read after this time misses a write only if its server is a round trip behind.
     private static final Duration ONE_WAY = Duration.ofMillis(40);
 
+    private record Result(long medianWriteMillis, int slowReads, int staleReads) {}
+
     /// @param reader 2 follows, 3 leads and 4 observes
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 4})
-    void readersOfEachRole(int reader) throws Exception {
-        measure(Flavor.QUORATE, Map.of(), reader);
-        measure(Flavor.QUORATE, Map.of("earlyCommits", "false"), reader);
+    void readsAreNeitherSlowNorStale(int reader) throws Exception {
+        Result early = measure(Flavor.QUORATE, Map.of(), reader);
+        Result late = measure(Flavor.QUORATE, Map.of("earlyCommits", "false"), reader);
         measure(Flavor.APACHE, Map.of(), reader);
+
+        assertThat(List.of(early, late)).allSatisfy(result -> {
+            // An extra round trip affects each read, and a busy machine only some.
+            assertThat(result.slowReads()).isLessThan(WRITES / 2);
+            assertThat(result.staleReads()).isLessThanOrEqualTo(reader == 3 ? 0 : WRITES / 2);
+        });
     }
 
-    private void measure(Flavor flavor, Map<String, String> settings, int reader) throws Exception {
+    private Result measure(Flavor flavor, Map<String, String> settings, int reader) throws Exception {
         int servers = Math.max(3, reader);
         var plan = new Ensemble.Plan(Collections.nCopies(servers, flavor), servers, reader == 4 ? Set.of(4) : Set.of());
         try (Ensemble ensemble = testbed.proxiedEnsemble(plan, settings)) {
@@ -56,12 +66,14 @@ final class FarEnsembleTest extends OnTestbed {
                 for (int i = 0; i < WRITES; i++) {
                     writing.create("/warm-" + i);
                 }
-                System.out.println(flavor + " " + settings + ", reader at " + reader + ": " + run(writing, reading));
+                Result result = run(writing, reading);
+                System.out.println(flavor + " " + settings + ", reader at " + reader + ": " + result);
+                return result;
             }
         }
     }
 
-    private static String run(StockClient writing, StockClient reading) throws Exception {
+    private static Result run(StockClient writing, StockClient reading) throws Exception {
         long[] writeMillis = new long[WRITES];
         int slow = 0;
         int stale = 0;
@@ -77,7 +89,6 @@ final class FarEnsembleTest extends OnTestbed {
             Eventually.holds(path + " is visible", () -> reading.zk().exists(path, false) != null);
         }
         Arrays.sort(writeMillis);
-        return "median write %d ms; of %d reads, %d slow and %d stale"
-                .formatted(writeMillis[WRITES / 2], WRITES, slow, stale);
+        return new Result(writeMillis[WRITES / 2], slow, stale);
     }
 }

@@ -259,8 +259,9 @@ public final class ZabChecker implements SimulationListener {
             case Effect.TruncateLog(Zxid zxid) ->
                 server.disk.truncate(proposals.require(zxid, "truncates its log after", server));
             case Effect.InstallSnapshot(Tree tree) -> install(server, tree);
-            case Effect.ReplaceState _ ->
-                throw new IllegalStateException("the simulation does not support restoring a snapshot");
+            case Effect.ReplaceState(Tree tree) -> install(server, tree);
+            case Effect.ResetEpochs _ ->
+                throw Guarantee.I_EPOCH_PROMISE.violation("server %s lowers its epochs", server);
             case Effect.SendToPeer(var link, var message) -> messages.sent(server, link, message);
             case Effect.ConnectToLeader(var link, var leader, long _) -> messages.onConnect(server, link, leader);
             case Effect.ConnectToObserverMaster(var link, var master, long _) ->
@@ -284,6 +285,7 @@ public final class ZabChecker implements SimulationListener {
                     Effect.TakeSnapshot _,
                     Effect.SavePeerTxnLimits _,
                     Effect.SaveRoster _,
+                    Effect.SaveFork _,
                     Effect.SaveRejoin _,
                     Effect.KeepLostWrites _,
                     Effect.CloseConnection _,

@@ -8,6 +8,9 @@ public final class Counters {
     public static final String CHECKED_REPLIES = "replies checked";
     public static final String COMMITTED_TXNS = "txns committed";
 
+    /// The prefix of the faults that were planned, but not injected.
+    public static final String SKIPPED = "skipped: ";
+
     private final SortedMap<String, Long> counts = new TreeMap<>();
 
     public void count(String what) {

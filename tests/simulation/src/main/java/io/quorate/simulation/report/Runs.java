@@ -72,10 +72,26 @@ public final class Runs<R extends Run> {
     }
 
     /// All counters, one per line.
-    public synchronized String table() {
+    public String table() {
+        return table("");
+    }
+
+    /// The counters whose names begin with `prefix`, one per line.
+    public synchronized String table(String prefix) {
         StringBuilder text = new StringBuilder();
-        counters.counts().forEach((what, times) -> text.append(String.format(Locale.ROOT, "%,14d  %s%n", times, what)));
+        counters.counts().forEach((what, times) -> {
+            if (what.startsWith(prefix)) {
+                text.append(String.format(Locale.ROOT, "%,14d  %s%n", times, what));
+            }
+        });
         return text.toString();
+    }
+
+    private long sum(String prefix) {
+        return counters.counts().entrySet().stream()
+                .filter(entry -> entry.getKey().startsWith(prefix))
+                .mapToLong(Map.Entry::getValue)
+                .sum();
     }
 
     public synchronized String summary() {
@@ -85,17 +101,14 @@ public final class Runs<R extends Run> {
 
     /// The summary, with the figures that only storms have.
     public synchronized String stormSummary() {
-        long faults = counters.counts().entrySet().stream()
-                .filter(entry -> entry.getKey().startsWith("fault: "))
-                .mapToLong(Map.Entry::getValue)
-                .sum();
         return String.format(
                 Locale.ROOT,
-                "%s (%,.0f times real time), %,d faults, %,d txns committed, %,d replies checked, %,d steps, "
-                        + "%,d failed",
+                "%s (%,.0f times real time), %,d faults, %,d skipped, %,d txns committed, %,d replies checked, "
+                        + "%,d steps, %,d failed",
                 summary(),
                 simulatedNanos / 1e9 / Math.max(0.001, seconds()),
-                faults,
+                sum("fault: "),
+                sum(Counters.SKIPPED),
                 count(Counters.COMMITTED_TXNS),
                 count(Counters.CHECKED_REPLIES),
                 steps,

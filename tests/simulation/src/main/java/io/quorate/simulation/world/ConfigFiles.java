@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The configuration files on a machine's disk: the operator's `zoo.cfg`, and the server's dynamic files beside
 /// it.
-final class ConfigFiles {
+public final class ConfigFiles {
     static final Path DIRECTORY = Path.of("/conf");
 
     private static final Path FILE = DIRECTORY.resolve("zoo.cfg");
@@ -32,7 +32,7 @@ final class ConfigFiles {
     }
 
     /// Opens the files for the storage thread of a starting server.
-    MembershipFiles open() {
+    public MembershipFiles open() {
         MembershipFiles files = new MembershipFiles(disk, self, FILE);
         if (exist()) {
             files.syncDirectory();
@@ -45,7 +45,7 @@ final class ConfigFiles {
     }
 
     /// Replaces all configuration files, as an operator would. A power failure in between leaves no `zoo.cfg`.
-    void write(EnsembleConfig config) {
+    public void write(EnsembleConfig config) {
         try {
             disk.createDirectories(DIRECTORY);
             if (exist()) {

@@ -26,11 +26,19 @@ final class CrashInterceptor implements Interceptor {
     /// @param moment 0: right before the point; 1: right after it; higher: a power failure during a later disk
     ///     operation
     void arm(ServerId server, CrashPoint point, int moment) {
-        armed.put(server, new Armed(point, moment));
+        Armed replaced = armed.put(server, new Armed(point, moment));
+        if (replaced != null) {
+            skip(replaced);
+        }
     }
 
     void disarm() {
+        armed.values().forEach(this::skip);
         armed.clear();
+    }
+
+    private void skip(Armed unreached) {
+        SkipReason.NOT_REACHED.count(world, unreached.moment() == CUT_OFF ? "cut at a point" : "crash at a point");
     }
 
     @Override

@@ -1,14 +1,11 @@
 package io.quorate.simulation.world;
 
 import io.quorate.model.ServerId;
-import io.quorate.model.Zxid;
-import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
 import io.quorate.simulation.report.Guarantee;
 import io.quorate.storage.memory.BitFlip;
-import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,10 +17,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Damages and wipes disks, but only as far as the servers can cope with it. The conditions here are the limits of what
-/// an ensemble promises. A fault beyond them is ignored.
+/// an ensemble promises. A fault beyond them is skipped, and counted with its {@link SkipReason}.
 public final class DataLoss {
+    private static final String DAMAGE = "damage";
+    private static final String EMPTY_DISK = "empty disk";
+    private static final String OLDER_COPY = "older copy";
+
     private final World world;
-    private final Map<ServerId, FaultyDisk> copies = new TreeMap<>();
+    private final Map<ServerId, OlderCopy> copies = new TreeMap<>();
 
     private boolean mayHaveLostMajority;
 
@@ -35,43 +36,67 @@ public final class DataLoss {
         return world.machine(new ServerId(server));
     }
 
+    /// Counts `fault` as skipped if there is a reason, and returns whether there is one.
+    private boolean skip(String fault, @Nullable SkipReason reason) {
+        if (reason != null) {
+            reason.count(world, fault);
+        }
+        return reason != null;
+    }
+
+    private boolean skipIf(boolean condition, String fault, SkipReason reason) {
+        return condition && skip(fault, reason);
+    }
+
     /// Flips a bit anywhere on the disk of a stopped server. The model's disk stores objects, not bytes.
     public void flipBit(int server) {
         Machine machine = machine(server);
-        if (machine.isDown() && !machine.isForeign() && isTolerated(machine)) {
-            Recovered before = machine.tryReload();
-            DataFiles files = new DataFiles(machine.disk());
-            BitFlip flip = machine.disk().flip(machine.random(), file -> !file.startsWith(ConfigFiles.DIRECTORY));
-            if (flip != null) {
-                keepOrUndo(machine, before, files, flip.file(), Damage.FLIPPED_BIT, flip.toString());
-            }
+        if (skipIf(!machine.isDown(), DAMAGE, SkipReason.SERVER_UP)
+                || skipIf(machine.isForeign(), DAMAGE, SkipReason.ZOOKEEPER)
+                || skip(DAMAGE, whyNotTolerated(machine))) {
+            return;
+        }
+        Recovered before = machine.tryReload();
+        DataFiles files = new DataFiles(machine.disk());
+        BitFlip flip = machine.disk().flip(machine.random(), file -> !file.startsWith(ConfigFiles.DIRECTORY));
+        if (flip == null) {
+            SkipReason.NO_FILE.count(world, DAMAGE);
+        } else {
+            keepOrUndo(machine, before, files, flip.file(), Damage.FLIPPED_BIT, flip.toString());
         }
     }
 
     /// Damages a file that the server uses, if the intact disks remain a quorum.
     public void damage(int server, Damage kind) {
-        if (isTolerated(machine(server))) {
+        if (!skip(DAMAGE, whyNotTolerated(machine(server)))) {
             damage(machine(server), kind);
         }
     }
 
     /// Like {@link #damage(int, Damage)}, even if the intact disks are no quorum then.
     public void damageAny(int server, Damage kind) {
-        if (isOnlyHealingServers() && world.recoveredEpoch() == 0 && !hasRolledBackServer()) {
-            mayHaveLostMajority |= !isTolerated(machine(server));
-            damage(machine(server), kind);
+        String fault = "damage of a majority";
+        if (skipIf(!isOnlyHealingServers(), fault, SkipReason.NO_HEALING)
+                || skipIf(world.recoveredEpoch() > 0, fault, SkipReason.AFTER_RECOVERY)
+                || skipIf(hasRolledBackServer(), fault, SkipReason.OTHER_LOSS)) {
+            return;
         }
+        mayHaveLostMajority |= whyNotTolerated(machine(server)) != null;
+        damage(machine(server), kind);
     }
 
     private void damage(Machine machine, Damage kind) {
-        boolean isRunning =
-                machine.isUp() && isOnlyHealingServers() && !machine.diskState().isBehind();
-        if (machine.isForeign() || machine.hasDiskErrors() || !(machine.isDown() || isRunning)) {
+        boolean isRunning = machine.isUp();
+        if (skipIf(machine.isForeign(), DAMAGE, SkipReason.ZOOKEEPER)
+                || skipIf(machine.hasDiskErrors(), DAMAGE, SkipReason.DISK_ERRORS)
+                || skipIf(!isRunning && !machine.isDown(), DAMAGE, SkipReason.SERVER_UP)
+                || skipIf(isRunning && !isOnlyHealingServers(), DAMAGE, SkipReason.NO_HEALING)
+                || skipIf(isRunning && machine.diskState().isBehind(), DAMAGE, SkipReason.NOT_INTACT)) {
             return;
         }
         DataFiles files = new DataFiles(machine.disk());
         List<Path> candidates = isRunning ? files.closed() : files.inUse();
-        if (candidates.isEmpty()) {
+        if (skipIf(candidates.isEmpty(), DAMAGE, SkipReason.NO_FILE)) {
             return;
         }
         Path file = candidates.get(machine.random().nextInt(candidates.size()));
@@ -88,9 +113,9 @@ public final class DataLoss {
 
     private void keepOrUndo(
             Machine machine, @Nullable Recovered before, DataFiles files, Path file, Damage kind, String what) {
-        if (isUndetectable(machine, before, file, kind) || !wouldBeRecognized(Machine::looksNew)) {
+        if (skip(DAMAGE, whyUndetectable(machine, before, file, kind))
+                || skipIf(!wouldBeRecognized(Machine::looksNew), DAMAGE, SkipReason.NO_WITNESS)) {
             files.restore(machine.disk(), file);
-            world.count("damage beyond the guarantees undone");
             return;
         }
         machine.diskState().onDamaged();
@@ -100,34 +125,37 @@ public final class DataLoss {
 
     /// A log that has lost its end looks like one whose last writes a power failure has torn. Such a server votes with
     /// less than it has acknowledged. That is harmless for one txn that a quorum of intact disks has.
-    private boolean isUndetectable(Machine machine, @Nullable Recovered before, Path file, Damage kind) {
+    private @Nullable SkipReason whyUndetectable(Machine machine, @Nullable Recovered before, Path file, Damage kind) {
         Recovered after = machine.tryReload();
         if (after == null || !after.mayVote()) {
-            return false;
+            return null;
         }
         if (before == null || !before.mayVote()) {
             // The second fault hides the first, as when a damaged file is deleted.
-            return true;
+            return SkipReason.HIDES_DAMAGE;
         }
         if (kind == Damage.DELETED
                 && !machine.mayHeal(machine.storedConfigurations())
                 && after.currentEpoch() < before.currentEpoch()) {
             // Like ZooKeeper, a server that cannot heal takes a missing currentEpoch from its last txn.
-            return true;
+            return SkipReason.EPOCH_FILE;
         }
         if (kind == Damage.CUT_SHORT && looksLikeZooKeepersEpoch(machine, before, after)) {
-            return true;
+            return SkipReason.EPOCH_FILE;
         }
         if (after.tree().zxid().equals(before.tree().zxid())) {
-            return false;
+            return null;
         }
         if (!DataFiles.isLog(file)) {
             // A snapshot that looks unfinished may have covered a log that looks torn.
-            return kind != Damage.FLIPPED_BIT && machine.diskState().wasEverDamaged();
+            return kind != Damage.FLIPPED_BIT && machine.diskState().wasEverDamaged()
+                    ? SkipReason.LOOKS_LIKE_CRASH
+                    : null;
         }
-        return kind != Damage.FLIPPED_BIT
-                || !machine.diskState().isIntact()
-                || !world.operatorView().newest().isQuorum(ids(other -> other != machine && hasLogged(other, before)));
+        boolean isHarmless = kind == Damage.FLIPPED_BIT
+                && machine.diskState().isIntact()
+                && world.operatorView().newest().isQuorum(ids(other -> other != machine && hasLogged(other, before)));
+        return isHarmless ? null : SkipReason.LOOKS_LIKE_CRASH;
     }
 
     /// An epoch file that has lost digits has no checksum. A server that may heal must notice that
@@ -148,22 +176,30 @@ public final class DataLoss {
     /// Replaces the disk of a stopped server with an empty one, and sets `db.autocreate=false`.
     public void wipe(int server) {
         Machine machine = machine(server);
-        if (machine.isDown() && isTolerated(machine) && !hasServerThatLooksNew()) {
-            machine.wipe(false);
+        if (skipIf(!machine.isDown(), EMPTY_DISK, SkipReason.SERVER_UP)
+                || skip(EMPTY_DISK, whyNotTolerated(machine))
+                || skipIf(hasServerThatLooksNew(), EMPTY_DISK, SkipReason.OTHER_LOSS)) {
+            return;
         }
+        machine.wipe(false);
     }
 
     /// Like {@link #wipe}, but without `db.autocreate=false` if the other servers will recognize this one.
     public void wipeUnannounced(int server) {
         Machine machine = machine(server);
-        boolean isRecognized = machine.isDown()
-                && world.setting().guards().healsFromPeers()
-                && !machine.isForeign()
-                && wouldBeRecognized(other -> other == machine || other.looksNew());
-        if (isRecognized && isTolerated(machine)) {
-            machine.wipe(true);
-        } else {
+        String fault = "unannounced empty disk";
+        if (skipIf(!machine.isDown(), fault, SkipReason.SERVER_UP) || skip(fault, whyNotTolerated(machine))) {
+            return;
+        }
+        if (skipIf(!world.setting().guards().healsFromPeers(), fault, SkipReason.NO_HEALING)
+                || skipIf(machine.isForeign(), fault, SkipReason.ZOOKEEPER)
+                || skipIf(
+                        !wouldBeRecognized(other -> other == machine || other.looksNew()),
+                        fault,
+                        SkipReason.NO_WITNESS)) {
             wipe(server);
+        } else {
+            machine.wipe(true);
         }
     }
 
@@ -184,45 +220,42 @@ public final class DataLoss {
     /// Copies an intact disk as a power failure would leave it.
     public void copy(int server) {
         Machine machine = machine(server);
-        if (machine.diskState().isIntact() && !machine.diskState().wasEverDamaged()) {
-            FaultyDisk copy = machine.disk().copy();
-            copy.crash(machine.random(), FaultyDisk.Unsynced.EITHER);
-            copies.put(machine.id(), copy);
+        boolean hasLostData =
+                !machine.diskState().isIntact() || machine.diskState().wasEverDamaged();
+        if (!skipIf(hasLostData, "copy", SkipReason.NOT_INTACT)) {
+            copies.put(machine.id(), new OlderCopy(world, machine));
         }
     }
 
     /// Restores the last copy on a stopped server, if each quorum with it has a server that knows a later state.
     public void rollBack(int server) {
-        Machine machine = machine(server);
-        FaultyDisk copy = copies.get(machine.id());
-        if (copy == null
-                || !machine.isDown()
-                || !isOnlyHealingServers()
-                || world.setting().membership().reconfigurable()
-                || world.recoveredEpoch() > 0
-                || !world.machines().stream().allMatch(DataLoss::wouldStartAsVoter)
-                || !isTolerated(machine)) {
-            return;
-        }
-        Recovered old = machine.reloadFrom(copy.copy());
-        boolean isNoticed =
-                !world.config().isQuorum(ids(other -> other == machine || !knowsLater(other, machine, old)));
-        if (isNoticed && old.mayVote() && old.currentEpoch() > 0) {
-            machine.rollBack(copy);
-        } else {
-            world.count("rollback beyond the guarantees skipped");
-        }
+        rollBack(
+                server,
+                world.setting().membership().reconfigurable()
+                        && machine(server).random().nextBoolean());
     }
 
-    private static boolean knowsLater(Machine witness, Machine machine, Recovered old) {
-        Recovered found = witness.tryReload();
-        if (found == null || found.currentEpoch() == 0) {
-            return false;
+    /// @param withConfigFiles whether the configuration files are on the restored volume too
+    public void rollBack(int server, boolean withConfigFiles) {
+        Machine machine = machine(server);
+        OlderCopy copy = copies.get(machine.id());
+        if (copy == null) {
+            SkipReason.NO_COPY.count(world, OLDER_COPY);
+            return;
         }
-        Progress.Mark known = found.progress().markOf(machine.id());
-        long joinedMillis = old.roster().joinedMillis();
-        return known.zxid().isAfter(Zxid.max(old.tree().zxid(), Zxid.startOf(old.currentEpoch())))
-                || (known.zxid().epoch() == old.currentEpoch() && known.joinedMillis() > joinedMillis);
+        EnsembleConfig members = world.operatorView().newest();
+        if (skipIf(!machine.isDown(), OLDER_COPY, SkipReason.SERVER_UP)
+                || skipIf(!isOnlyHealingServers(), OLDER_COPY, SkipReason.NO_HEALING)
+                || skipIf(!members.isVoter(machine.id()), OLDER_COPY, SkipReason.NO_VOTER)
+                || skipIf(
+                        !ids(DataLoss::wouldStartAsVoter).containsAll(members.voterIds()),
+                        OLDER_COPY,
+                        SkipReason.OTHER_LOSS)
+                || skip(OLDER_COPY, whyNotTolerated(machine))
+                || skip(OLDER_COPY, copy.whyUnnoticed(withConfigFiles))) {
+            return;
+        }
+        copy.restore(withConfigFiles);
     }
 
     /// Another loss could take the only server that knows of it.
@@ -270,22 +303,26 @@ public final class DataLoss {
                 && found.roster().enrolledVoters().contains(former.id());
     }
 
-    /// Whether the ensemble must stay available, and lose nothing, if `victim` loses its data.
-    private boolean isTolerated(Machine victim) {
+    /// Null if the ensemble must stay available, and lose nothing, when `victim` loses its data.
+    private @Nullable SkipReason whyNotTolerated(Machine victim) {
         if (hasRolledBackServer()) {
-            return false;
+            return SkipReason.OTHER_LOSS;
         }
         if (world.recoveredEpoch() > 0 && !wouldBeRecognized(victim::equals)) {
             // A server that does not know whether it has taken part in the recovered history votes for it.
-            return false;
+            return SkipReason.NO_WITNESS;
         }
-        if (isOnlyHealingServers()) {
-            return isQuorumEverywhere(ids(other -> other != victim && wouldStartAsVoter(other)));
+        List<ServerId> intact = ids(other -> other != victim && wouldStartAsVoter(other));
+        if (!isOnlyHealingServers()) {
+            // ZooKeeper's guarantee: one server at a time, which does not find a deposed leader.
+            if (!intact.equals(othersThan(victim))) {
+                return SkipReason.OTHER_LOSS;
+            }
+            if (world.machines().stream().anyMatch(other -> other != victim && isDeposed(other, victim))) {
+                return SkipReason.DEPOSED_LEADER;
+            }
         }
-        // ZooKeeper's guarantee: one server at a time, which does not find a deposed leader.
-        return world.machines().stream()
-                        .allMatch(other -> other == victim || (wouldStartAsVoter(other) && !isDeposed(other, victim)))
-                && isQuorumEverywhere(othersThan(victim));
+        return isQuorumEverywhere(intact) ? null : SkipReason.NO_INTACT_QUORUM;
     }
 
     private static boolean isDeposed(Machine leader, Machine victim) {

@@ -5,8 +5,10 @@ import io.quorate.replica.Event;
 import io.quorate.simulation.world.LinkEnd.SnapshotBreak;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/// Injects faults into a world. Ignores a fault that does not apply, such as killing a server that is down.
+/// Injects faults into a world. Skips and counts a fault that does not apply, such as killing a
+/// server that is down.
 public final class FaultInjector {
     private final World world;
     private final CrashInterceptor crashes;
@@ -26,6 +28,15 @@ public final class FaultInjector {
         return server == 0 ? world.leader() : world.machine(new ServerId(server));
     }
 
+    /// The process that `fault` hits; null if the fault is skipped because the server is down.
+    private @Nullable ServerProcess target(int server, String fault) {
+        ServerProcess process = machine(server).process();
+        if (process == null) {
+            SkipReason.SERVER_DOWN.count(world, fault);
+        }
+        return process;
+    }
+
     // ---- processes and machines
 
     /// @param server 0 for all servers
@@ -42,7 +53,7 @@ public final class FaultInjector {
     }
 
     public void kill(int server) {
-        if (machine(server).isUp()) {
+        if (target(server, "kill") != null) {
             world.count("fault: kill");
             machine(server).kill("killed");
         }
@@ -87,7 +98,7 @@ public final class FaultInjector {
 
     /// Pauses the process, as a long garbage collection or a suspended virtual machine does.
     public void freeze(int server, long millis) {
-        ServerProcess process = machine(server).process();
+        ServerProcess process = target(server, "freeze");
         if (process != null) {
             world.count("fault: freeze");
             process.freeze(TimeUnit.MILLISECONDS.toNanos(millis));
@@ -143,8 +154,12 @@ public final class FaultInjector {
     /// @param noticedBy 0 if both servers notice; otherwise the only server that notices, while the other sees
     ///     silence
     public void breakLinks(int one, int other, int noticedBy) {
-        ServerProcess process = machine(one).process();
-        if (process == null || machine(one) == machine(other)) {
+        ServerProcess process = target(one, "broken link");
+        if (process == null) {
+            return;
+        }
+        if (machine(one) == machine(other)) {
+            SkipReason.NO_LINK.count(world, "broken link");
             return;
         }
         world.count(noticedBy == 0 ? "fault: link broken" : "fault: link half open");
@@ -154,8 +169,10 @@ public final class FaultInjector {
 
     /// Breaks only the server's link to the leader, so that it can rejoin immediately. Both ends notice.
     public void breakLeaderLink(int server) {
-        ServerProcess process = machine(server).process();
-        if (process != null && machine(server) != world.leader()) {
+        ServerProcess process = target(server, "broken link");
+        if (process != null && machine(server) == world.leader()) {
+            SkipReason.NO_LINK.count(world, "broken link");
+        } else if (process != null) {
             world.count("fault: link to the leader broken");
             breakLinks(process, world.leader(), true, true);
         }
@@ -186,7 +203,7 @@ public final class FaultInjector {
     }
 
     public void breakClients(int server) {
-        ServerProcess process = machine(server).process();
+        ServerProcess process = target(server, "broken client connections");
         if (process != null) {
             world.count("fault: client connections broken");
             process.connections().clients().forEach(ClientConnection::breakAndNotify);
@@ -239,8 +256,10 @@ public final class FaultInjector {
     ///
     /// @param successor 0 lets the leader choose
     public void handOver(int server, int successor) {
-        ServerProcess process = machine(server).process();
-        if (process != null && !machine(server).isForeign()) {
+        ServerProcess process = target(server, "handover");
+        if (process != null && machine(server).isForeign()) {
+            SkipReason.ZOOKEEPER.count(world, "handover");
+        } else if (process != null) {
             world.count("operator: handover requested");
             process.post(new Event.HandOverRequested(successor == 0 ? null : new ServerId(successor)));
         }
@@ -252,7 +271,11 @@ public final class FaultInjector {
         ServerProcess process = machine.process();
         handOver(server, 0);
         world.scheduler().after(TimeUnit.MILLISECONDS.toNanos(millis), () -> {
-            if (process != null && !process.isStopped() && !faultsHaveEnded) {
+            if (process == null || process.isStopped()) {
+                SkipReason.SERVER_DOWN.count(world, "stop");
+            } else if (faultsHaveEnded) {
+                SkipReason.FAULTS_ENDED.count(world, "stop");
+            } else {
                 world.count("fault: stop");
                 machine.kill("stopped");
             }
@@ -265,7 +288,7 @@ public final class FaultInjector {
     }
 
     public void purge(int server, int retainedSnapshots) {
-        ServerProcess process = machine(server).process();
+        ServerProcess process = target(server, "purge");
         if (process != null) {
             process.storageThreads().purge(retainedSnapshots);
         }
@@ -308,7 +331,7 @@ public final class FaultInjector {
     }
 
     public void slowCpu(int server, int eventMicros) {
-        ServerProcess process = world.machine(new ServerId(server)).process();
+        ServerProcess process = target(server, "slow CPU");
         if (process != null) {
             process.setEventNanos(TimeUnit.MICROSECONDS.toNanos(eventMicros));
         }

@@ -39,7 +39,8 @@ public final class Machine implements ServerView {
     private final ConfigFiles configFiles;
     private final Clock clock;
     private final RandomGenerator random;
-    private final @Nullable ForeignServer foreign;
+    private @Nullable ForeignServer foreign;
+    private Installation installation;
     private @Nullable ServerProcess process;
     private boolean starting;
 
@@ -66,6 +67,11 @@ public final class Machine implements ServerView {
         this.world = world;
         this.id = id;
         this.foreign = world.foreignAt(id);
+        installation = new Installation(
+                world.config(),
+                world.setting().standalone(),
+                world.setting().membership().reconfigurable(),
+                foreign);
         this.configFiles = new ConfigFiles(disk, id);
         this.random = world.randomStreams().stream("machine " + id);
         nextMemoryLimitBytes = world.setting().guards().memoryLimitBytes();
@@ -125,7 +131,7 @@ public final class Machine implements ServerView {
         return disk;
     }
 
-    ConfigFiles configFiles() {
+    public ConfigFiles configFiles() {
         return configFiles;
     }
 
@@ -156,20 +162,20 @@ public final class Machine implements ServerView {
     }
 
     Recovered recover(DataDirectory directory, Configurations known) {
-        if (world.setting().guards().healsFromPeers() && !world.setting().standalone()) {
+        if (world.setting().guards().healsFromPeers() && !installation.standalone()) {
             directory.checkCompleteness();
         }
         return StorageWork.recover(directory, mayHeal(known));
     }
 
     /// The configurations with which the server would start now.
-    Configurations storedConfigurations() {
-        return configurationsOn(world.setting().membership().reconfigurable() ? disk.copy() : new FaultyDisk());
+    public Configurations storedConfigurations() {
+        return configurationsOn(installation.reconfigurable() ? disk.copy() : new FaultyDisk());
     }
 
     private Configurations configurationsOn(FaultyDisk copy) {
         ConfigFiles files = new ConfigFiles(copy, id);
-        return files.exist() ? files.read() : Configurations.of(world.config());
+        return files.exist() ? files.read() : Configurations.of(installation.members());
     }
 
     /// Whether the server starts on damaged files: by its own configuration, the others are a quorum.
@@ -314,6 +320,17 @@ public final class Machine implements ServerView {
     /// Allows the server to be started.
     void install() {
         installed = true;
+    }
+
+    /// Like {@link #install()}, with other software or members than the world's. The process must not be running.
+    public void install(Installation other) {
+        install();
+        installation = other;
+        foreign = other.foreign();
+    }
+
+    public Installation installation() {
+        return installation;
     }
 
     /// Whether the server is running, but not at the address where the others expect it.

@@ -5,11 +5,14 @@ import io.quorate.runtime.survivor.RecoveredMembers;
 import io.quorate.runtime.survivor.Survivor;
 import io.quorate.simulation.report.Guarantee;
 import io.quorate.storage.StorageFailure;
+import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -42,6 +45,7 @@ public final class MajorityRecovery {
         if (!world.setting().guards().healsFromPeers()
                 || !world.setting().others().isEmpty()
                 || world.setting().standalone()) {
+            SkipReason.NO_HEALING.count(world, "recovery");
             return null;
         }
         List<Candidate> all = world.machines().stream()
@@ -54,6 +58,7 @@ public final class MajorityRecovery {
                         .thenComparing(one -> one.tree().zxid()))
                 .orElse(null);
         if (newest == null) {
+            SkipReason.NO_SURVIVOR.count(world, "recovery");
             return null;
         }
         lost.forEach(machine -> machine.powerOff("lost"));
@@ -69,12 +74,26 @@ public final class MajorityRecovery {
             before = left.zxid().isAfter(before.zxid()) ? before : left;
             config = recoverOnce(survivor, members, alone);
         }
+        if (!config.isQuorum(List.of(survivor.id()))) {
+            removeFork(survivor);
+        }
         Tree after = survivor.reload().tree();
         all.forEach(one -> checkIsAbove(after.zxid(), one));
         world.onRecovery(after.zxid().epoch(), config);
         world.machines().forEach(machine -> machine.diskState().onRecovery(machine == survivor));
         world.count("operator: recovery");
         return new Outcome(survivor, before, after, config);
+    }
+
+    /// Leaves the files of a recovery by release 0.5.0, which always wins. The checkers of a storm expect that. The
+    /// random operator covers a recovery that needs electors, and that the lost servers may outvote.
+    private void removeFork(Machine survivor) {
+        try {
+            survivor.disk().deleteDurably(Machine.DATA.resolve("version-2").resolve(DataDirectory.FORK));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        world.count("operator: recovery as by an earlier release");
     }
 
     /// Gives a lost server an empty disk, without `db.autocreate=false`.
@@ -129,14 +148,16 @@ public final class MajorityRecovery {
         Survivor files = open(machine.disk());
         long epoch = files.nextEpoch(machine.id(), world.recoveredEpoch());
         long wallMillis = machine.clock().wallMillis();
+        var ensemble = new Survivor.Ensemble(machine.id(), members, 0);
         if (!world.setting().membership().reconfigurable()) {
-            files.recover(epoch, wallMillis, () -> {});
+            files.recover(epoch, ensemble, wallMillis, () -> {});
             return members;
         }
         EnsembleConfig config = alone
                 ? RecoveredMembers.withOnlyWeight(machine.id(), members, epoch)
                 : RecoveredMembers.unchanged(members, epoch);
-        files.recover(epoch, wallMillis, () -> machine.configFiles().open().save(Configurations.of(config)));
+        files.recover(
+                epoch, ensemble, wallMillis, () -> machine.configFiles().open().save(Configurations.of(config)));
         return config;
     }
 

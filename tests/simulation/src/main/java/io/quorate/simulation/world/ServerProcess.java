@@ -121,9 +121,10 @@ final class ServerProcess {
     /// @throws StorageFailure if the server must not start from this disk
     static ServerProcess boot(World world, Machine machine, boolean mayBeNew) {
         EnsembleSettings setting = world.setting();
-        Configurations configurations = setting.membership().reconfigurable()
+        Installation installation = machine.installation();
+        Configurations configurations = installation.reconfigurable()
                 ? machine.configFiles().read()
-                : Configurations.of(world.config());
+                : Configurations.of(installation.members());
         ForeignServer foreign = machine.foreign();
         if (foreign != null) {
             ServerLogic logic = foreign.boot(configurations.current());
@@ -134,7 +135,7 @@ final class ServerProcess {
         Recovered recovered = machine.recover(directory, configurations);
         Settings settings = new Settings(
                 machine.id(),
-                setting.standalone(),
+                installation.standalone(),
                 setting.tickMillis(),
                 setting.initLimitTicks(),
                 setting.syncLimitTicks(),
@@ -152,7 +153,7 @@ final class ServerProcess {
                 new WriteSettings(
                         true, true, setting.extensions(), true, setting.others().maxDepth()),
                 new CleanerSettings(CLEANER_INTERVAL_MILLIS, REMOVALS_PER_MINUTE, MAX_NEVER_USED_MILLIS, BACKLOG),
-                new MembershipSettings(setting.membership().reconfigurable(), false, observers(setting)),
+                new MembershipSettings(installation.reconfigurable(), false, observers(setting)),
                 setting.failover(),
                 new GuardSettings(
                         setting.guards().healsFromPeers(), machine.memoryLimitBytes(), machine.memoryLimitBytes()),

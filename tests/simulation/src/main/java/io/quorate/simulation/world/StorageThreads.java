@@ -186,10 +186,14 @@ final class StorageThreads {
         disk.interruptedBy((operation, path) -> {
             if (path.toString().contains(DataDirectory.UNFINISHED_PREFIX)
                     && operationsLeft[0]-- == 0
-                    && operation != DiskOperation.RENAME
                     && !batch.isEmpty()) {
-                world.count("storage work during a snapshot");
-                executeBatch();
+                if (operation == DiskOperation.RENAME) {
+                    batch.forEach(order -> world.count(
+                            "rename of a snapshot delays " + order.getClass().getSimpleName()));
+                } else {
+                    world.count("storage work during a snapshot");
+                    executeBatch();
+                }
             }
         });
     }

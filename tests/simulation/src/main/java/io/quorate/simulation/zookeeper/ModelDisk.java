@@ -49,6 +49,15 @@ public final class ModelDisk implements ForeignServer {
         return setting.others().has(id.value()) ? new ModelDisk(id, setting) : null;
     }
 
+    /// A model that starts on another server's files.
+    public static ForeignServer of(ServerId id, EnsembleSettings setting, Recovered files) {
+        ModelDisk disk = new ModelDisk(id, setting);
+        disk.setInitialState(files.tree());
+        disk.acceptedEpoch = files.acceptedEpoch();
+        disk.currentEpoch = files.currentEpoch();
+        return disk;
+    }
+
     @Override
     public ServerLogic boot(EnsembleConfig config) {
         // Unwritten snapshots are lost with the previous process.
@@ -174,6 +183,8 @@ public final class ModelDisk implements ForeignServer {
                     Effect.SaveConfigurations _,
                     Effect.SavePeerTxnLimits _,
                     Effect.SaveRoster _,
+                    Effect.SaveFork _,
+                    Effect.ResetEpochs _,
                     Effect.KeepLostWrites _,
                     Effect.SaveRejoin _ -> {
                 // Handled elsewhere, or never used by the model.

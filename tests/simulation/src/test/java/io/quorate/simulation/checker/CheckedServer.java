@@ -51,7 +51,7 @@ final class CheckedServer implements ServerView {
     static final int TICK_MILLIS = 100;
     static final int TIMEOUT_MILLIS = 400;
 
-    final Reference reference = new Reference();
+    final Reference reference;
     final StateChecker checker;
 
     /// Transforms the effects of a step before the checker sees them.
@@ -77,6 +77,11 @@ final class CheckedServer implements ServerView {
     private int xid;
 
     CheckedServer(int size, Recovered recovered) {
+        this(size, recovered, new Reference());
+    }
+
+    private CheckedServer(int size, Recovered recovered, Reference reference) {
+        this.reference = reference;
         this.size = size;
         checker = new StateChecker(reference, new SplittableRandom(1), _ -> onDisk, TICK_MILLIS);
         replica = replica(recovered);
@@ -87,10 +92,19 @@ final class CheckedServer implements ServerView {
         return started(1);
     }
 
+    /// Like {@link #alone}, with a checker that expects local sessions.
+    static CheckedServer aloneWithLocalSessions() {
+        return started(1, new Reference(new byte[0], 0, true, Integer.MAX_VALUE));
+    }
+
     /// A new server of an ensemble of this size.
     static CheckedServer started(int size) {
+        return started(size, new Reference());
+    }
+
+    private static CheckedServer started(int size, Reference reference) {
         Recovered nothing = new Recovered(Tree.initial(), List.of(), 0, 0, true);
-        CheckedServer server = new CheckedServer(size, nothing);
+        CheckedServer server = new CheckedServer(size, nothing, reference);
         server.start(nothing);
         return server;
     }

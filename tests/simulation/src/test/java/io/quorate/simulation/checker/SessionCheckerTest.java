@@ -1,6 +1,7 @@
 package io.quorate.simulation.checker;
 
 import static io.quorate.simulation.report.Violations.assertViolates;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
@@ -16,6 +17,7 @@ import io.quorate.replica.Recovered;
 import io.quorate.simulation.reference.Reference;
 import io.quorate.simulation.report.Guarantee;
 import io.quorate.tree.Tree;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -144,5 +146,27 @@ class SessionCheckerTest {
         CheckedServer server = CheckedServer.alone();
         server.reportsCommits = false;
         assertViolates(Guarantee.I_SESSION_LIFE, () -> server.connect(1));
+    }
+
+    /// An upgrade that has waited for its turn is proposed in the step that accepts the session.
+    @Test
+    void aLocalSessionMayMoveInTheStepThatProposesItsUpgrade() {
+        assertThatNoException()
+                .isThrownBy(() -> acceptSessionOfAnotherServer(new Effect.Append(txns.next(Txns.begin()))));
+    }
+
+    @Test
+    void aLocalSessionDoesNotMoveWithoutAnUpgrade() {
+        assertViolates(Guarantee.I_SESSION_LIFE, this::acceptSessionOfAnotherServer);
+    }
+
+    private void acceptSessionOfAnotherServer(Effect... inSameStep) {
+        CheckedServer server = CheckedServer.aloneWithLocalSessions();
+        var accepted =
+                new ConnectResponse(CheckedServer.TIMEOUT_MILLIS, Txns.SESSION, Txns.SESSION.password(), true, false);
+        List<Effect> effects = new ArrayList<>(List.of(inSameStep));
+        effects.add(new Effect.SendToClient(new ConnectionId(1), new ServerMessage.Handshake(accepted)));
+        server.shownEffects = _ -> effects;
+        server.resume(1, Txns.SESSION);
     }
 }

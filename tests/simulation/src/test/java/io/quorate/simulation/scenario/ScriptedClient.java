@@ -211,16 +211,20 @@ final class ScriptedClient implements RecordedConnection.Listener {
     /// @param leaving the ids of the servers to remove, separated by commas
     /// @param joining the ids of the servers to add as voters
     Pending reconfigureAsync(@Nullable String leaving, int... joining) {
-        RecordedConnection line = Objects.requireNonNull(current, "the client is not connected");
-        line.send(
-                RecordedConnection.AUTH_XID,
-                new Request.Auth(0, "digest", "super:super".getBytes(StandardCharsets.UTF_8)));
+        logInAsSuperUser();
         List<String> lines = new ArrayList<>();
         for (int server : joining) {
             Member member = scenario.world().operatorView().member(new ServerId(server), Member.Role.PARTICIPANT);
             lines.add("server." + server + "=" + member.specification());
         }
         return send(new Request.Reconfig(lines.isEmpty() ? null : String.join(",", lines), leaving, null, -1));
+    }
+
+    void logInAsSuperUser() {
+        RecordedConnection line = Objects.requireNonNull(current, "the client is not connected");
+        line.send(
+                RecordedConnection.AUTH_XID,
+                new Request.Auth(0, "digest", "super:super".getBytes(StandardCharsets.UTF_8)));
     }
 
     Zxid delete(String path) {

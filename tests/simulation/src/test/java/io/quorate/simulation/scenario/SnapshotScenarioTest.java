@@ -6,6 +6,8 @@ import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
 import io.quorate.model.Stat;
 import io.quorate.protocol.client.Request;
+import io.quorate.replica.Effect;
+import io.quorate.simulation.report.Counters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -187,5 +189,39 @@ final class SnapshotScenarioTest {
             restart(scenario);
             scenario.assertAllHave("/n0", "/n29");
         }
+    }
+
+    /// I-SNAPSHOT: the snapshot thread holds the lock while it renames its file, so the storage
+    /// thread must wait.
+    @Test
+    void aSnapshotFromTheLeaderWaitsForTheRenameOfAnOwnSnapshot() {
+        Scenario scenario = Scenario.of(3, settings -> {
+                    settings.snapCount = 2;
+                    settings.snapshotsOnly = true;
+                })
+                .startAll();
+        int follower = scenario.followers()[0];
+        ScriptedClient client = scenario.client(scenario.leader());
+        Counters counters = scenario.world().counters();
+        String situation = "rename of a snapshot delays InstallSnapshot";
+
+        // The threads meet at a random disk operation.
+        for (int i = 0; i < 300 && counters.get(situation) == 0; i++) {
+            client.create("/a" + i);
+            client.create("/b" + i);
+            scenario.onFirst(
+                    follower,
+                    Match.emits(Effect.InstallSnapshot.class),
+                    () -> scenario.faults().slowDisk(follower, 1000));
+            scenario.faults().breakLeaderLink(follower);
+            client.create("/c" + i);
+            scenario.pass(1);
+            scenario.clearRules();
+            scenario.faults().repairDisk(follower);
+            scenario.awaitServing(follower);
+        }
+
+        assertThat(counters.get(situation)).isPositive();
+        scenario.assertConverges();
     }
 }

@@ -99,7 +99,7 @@ final class WholeLifeCase {
             return "no quorum";
         }
         Impasse impasse = servesWithin(PATIENCE_MILLIS) ? null : followAdvice();
-        checkNothingIsErased(impasse != null);
+        checkNothingIsErased(impasse != null && impasse.cause() != Impasse.Cause.FORKED);
         return impasse == null ? "by itself" : "after " + impasse.cause();
     }
 
@@ -174,9 +174,22 @@ final class WholeLifeCase {
             case DAMAGED_FILES ->
                 impasse.servers().stream().map(this::stateOf).anyMatch(DirectoryState::isIncomplete)
                         && (emptied > 0 || !states.contains(DirectoryState.CURRENT));
-            case NO_HISTORY -> false;
+            case FORKED ->
+                impasse.servers().stream().map(this::stateOf).allMatch(DirectoryState.STANDALONE::equals)
+                        && histories().size() > 1;
+            case NO_HISTORY, WRONG_TREE -> false;
         };
         assertThat(isJustified).as("%s is justified", impasse).isTrue();
+        if (impasse.cause() == Impasse.Cause.FORKED) {
+            int waiting = (int) impasse.survivor().value();
+            assertThat(znodesOn(waiting)).isEqualTo(held.get(waiting));
+            scenario.crash(waiting);
+            start(waiting, DirectoryState.EMPTY);
+            assertThat(servesWithin(PATIENCE_MILLIS))
+                    .as("all serve after %s", impasse)
+                    .isTrue();
+            return impasse;
+        }
         ServerId survivor = impasse.cause() == Impasse.Cause.DIFFERENT_HISTORIES
                 ? impasse.servers().get(random.nextInt(impasse.servers().size()))
                 : impasse.survivor();
@@ -201,7 +214,14 @@ final class WholeLifeCase {
         disk.restartProcess();
         try (Survivor survivor =
                 Survivor.open(disk, DATA, LOGS, scenario.world().setting().storage(), TtlForms.MARKED)) {
-            survivor.recover(survivor.nextEpoch(new ServerId(server), 0), 0, () -> {});
+            long seen = started.stream()
+                    .filter(scenario::isUp)
+                    .mapToLong(other -> scenario.status(other).epoch())
+                    .max()
+                    .orElse(0);
+            var ensemble =
+                    new Survivor.Ensemble(new ServerId(server), scenario.world().config(), seen);
+            survivor.recover(survivor.nextEpoch(ensemble.self(), seen), ensemble, 0, () -> {});
             return survivor.history().tree();
         }
     }

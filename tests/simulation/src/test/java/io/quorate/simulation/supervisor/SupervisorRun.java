@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +72,7 @@ public final class SupervisorRun implements Run {
 
     private final Set<ServerId> withoutPower = new HashSet<>();
     private final List<String> journal = new ArrayList<>();
+    private Runnable atNextReconfig = () -> {};
     private long calmAtMillis;
     private boolean isAtRest;
     private long connections;
@@ -93,9 +95,18 @@ public final class SupervisorRun implements Run {
 
     /// Never throws: see {@link #failure}.
     public static SupervisorRun of(long seed) {
+        return of(seed, SupervisorRun::runBursts);
+    }
+
+    /// A run in which a temporary server gets TERM while its request to join has no known result.
+    static SupervisorRun withStopDuringJoin(long seed) {
+        return of(seed, SupervisorRun::stopDuringJoin);
+    }
+
+    private static SupervisorRun of(long seed, Consumer<SupervisorRun> script) {
         SupervisorRun run = new SupervisorRun(seed);
         // Between virtual threads, a turn passes without the scheduler of the operating system.
-        run.failure = CompletableFuture.runAsync(run::run, Thread::startVirtualThread)
+        run.failure = CompletableFuture.runAsync(() -> run.run(script), Thread::startVirtualThread)
                 .handle((_, thrown) -> thrown == null ? null : thrown.getCause())
                 .join();
         return run;
@@ -126,23 +137,54 @@ public final class SupervisorRun implements Run {
         return String.join("\n", journal);
     }
 
-    private void run() {
+    private void run(Consumer<SupervisorRun> script) {
         try {
             PERMANENT.forEach(this::start);
             clients.start();
             awaitVoters();
-            List<ServerId> used = random.nextInt(3) == 0 ? PERMANENT : SERVERS;
-            for (int i = 0; i < BURSTS; i++) {
-                burst(used);
-                pass(random.nextInt(4) == 0 ? 80_000 : random.nextLong(15_000));
-            }
-            isAtRest = true;
-            pass(STEP_MILLIS);
-            pass(calmAtMillis - nowMillis());
-            comeToRest();
+            script.accept(this);
             checked.endFaultsAndRecover(clients);
         } finally {
             processes.values().forEach(SupervisedProcess::end);
+        }
+    }
+
+    private void runBursts() {
+        List<ServerId> used = random.nextInt(3) == 0 ? PERMANENT : SERVERS;
+        for (int i = 0; i < BURSTS; i++) {
+            burst(used);
+            pass(random.nextInt(4) == 0 ? 80_000 : random.nextLong(15_000));
+        }
+        isAtRest = true;
+        pass(STEP_MILLIS);
+        pass(calmAtMillis - nowMillis());
+        comeToRest();
+    }
+
+    private void stopDuringJoin() {
+        ServerId server = SERVERS.getLast();
+        isAtRest = true;
+        world.endRareDelays();
+        atNextReconfig = () -> {
+            calmAtMillis = nowMillis() + INIT_MILLIS;
+            PERMANENT.forEach(voter -> faults.slowDisk((int) voter.value(), STALLED));
+            later(STEP_MILLIS, () -> {
+                wanted.remove(server);
+                askToStop(server);
+                faults.breakClients((int) server.value());
+            });
+            later(5 * STEP_MILLIS, () -> faults.repairDisk(0));
+        };
+        start(server);
+        await(Guarantee.I_STOP_ENDS, "it stops", () -> !wanted.contains(server) && !processes.containsKey(server));
+        // The leader would remove an absent voter only later.
+        pass(INIT_MILLIS);
+        checkHasLeft(server);
+    }
+
+    private void checkHasLeft(ServerId temporary) {
+        if (world.operatorView().newest().isVoter(temporary)) {
+            throw Guarantee.I_TEMPORARY.violation("server %s has stopped without leaving", temporary);
         }
     }
 
@@ -164,6 +206,8 @@ public final class SupervisorRun implements Run {
 
     /// A reconfiguration takes milliseconds, so events at random times would miss it.
     void onReconfig(ServerId server) {
+        atNextReconfig.run();
+        atNextReconfig = () -> {};
         if (!isAtRest && random.nextInt(3) == 0) {
             later(random.nextLong(4), () -> {
                 askToStop(server);
@@ -233,9 +277,7 @@ public final class SupervisorRun implements Run {
         }
         askToStop(temporary);
         await(Guarantee.I_STOP_ENDS, "server " + temporary + " stops", () -> !processes.containsKey(temporary));
-        if (world.operatorView().newest().isVoter(temporary)) {
-            throw Guarantee.I_TEMPORARY.violation("server %s has stopped without leaving", temporary);
-        }
+        checkHasLeft(temporary);
 
         wanted.clear();
         if (random.nextBoolean()) {

@@ -24,11 +24,11 @@ final class SupervisorRunsTest {
         new SeedSearch<>(SupervisorRun::of, SupervisorRun::journal).cover(seeds, 8, situations);
     }
 
-    /// The leader pauses before it answers, and the next epoch commits the request.
+    /// Its request is committed after the TERM. The others would count on a voter that has stopped.
     @Test
-    @Tag("long")
-    void aServerThatGetsTermWhileItJoinsKeepsTheQuorum() throws InterruptedException {
-        new SeedSearch<>(SupervisorRun::of, SupervisorRun::journal).pass(484, 1);
+    void aServerThatGetsTermWhileItJoinsLeavesBeforeItStops() throws InterruptedException {
+        new SeedSearch<>(SupervisorRun::withStopDuringJoin, SupervisorRun::journal)
+                .cover(1, 1, List.of(SupervisorRun.JOINED, SupervisorRun.LEFT));
     }
 
     @Test

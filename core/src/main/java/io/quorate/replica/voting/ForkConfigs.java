@@ -1,0 +1,65 @@
+package io.quorate.replica.voting;
+
+import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.Fork;
+import io.quorate.replica.state.History;
+import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.OwnFork;
+import io.quorate.replica.state.PeerReports;
+import io.quorate.zab.quorum.EnsembleConfig;
+import java.util.List;
+
+/// Keeps the configurations of a fork from spreading. Their versions have the fork's epochs, so they would replace
+/// the ensemble's configuration.
+public record ForkConfigs(
+        OwnFork fork, ForkElection forks, History history, Membership membership, PeerReports reports) {
+
+    /// Whether this server sends its configuration without a version.
+    public boolean hidesVersion() {
+        return isOrphaned() || (forks.isUndecided() && isMadeBy(fork.current(), membership.config()));
+    }
+
+    /// Whether the configuration is from the start of an epoch that the data directory has never reached. The
+    /// configuration files of a recovery stay when the operator gives up its data.
+    private boolean isOrphaned() {
+        Zxid version = new Zxid(membership.config().version());
+        return version.isEpochStart() && version.epoch() > Math.max(history.acceptedEpoch(), reports.recoveredEpoch());
+    }
+
+    /// Whether this server may adopt a newer configuration from that notification.
+    public boolean accepts(ElectionNotification notification) {
+        Fork theirs = notification.report().forkOrNone();
+        if (!theirs.open() || theirs.isSharedBy(fork.current()) || reports.recoveredEpoch() >= theirs.firstEpoch()) {
+            return true;
+        }
+        EnsembleConfig config = membership.tryParse(notification.config());
+        return history.currentEpoch() == 0 || config == null || !isMadeBy(theirs, config);
+    }
+
+    private static boolean isMadeBy(Fork fork, EnsembleConfig config) {
+        long epoch = new Zxid(config.version()).epoch();
+        return epoch > 0 && epoch >= fork.firstEpoch() && epoch <= fork.lastEpoch();
+    }
+
+    void onLeavingFork() {
+        if (isMadeBy(fork.current(), membership.configurations().newest())) {
+            membership.forgetVersion();
+        }
+    }
+
+    void onLeadersConfig(String text) {
+        EnsembleConfig leaders = isOrphaned() ? membership.tryParse(text) : null;
+        if (leaders != null && leaders.version() < membership.config().version()) {
+            membership.forgetVersion();
+        }
+    }
+
+    /// Ends the fork if its leader has committed a configuration in which no voter is a quorum alone.
+    void endForkIfShared() {
+        EnsembleConfig config = membership.config();
+        if (config.voterIds().stream().noneMatch(voter -> config.isQuorum(List.of(voter)))) {
+            fork.set(fork.current().ended());
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package io.quorate.runtime.survivor;
+
+import io.quorate.protocol.peer.Fork;
+import io.quorate.runtime.disk.ForkFile;
+import io.quorate.runtime.disk.TreeRecovery;
+import io.quorate.storage.Disk;
+import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.StorageSettings;
+import io.quorate.tree.Tree;
+import io.quorate.tree.TtlForms;
+import java.nio.file.Path;
+
+/// Makes the files with which a server begins a restored history.
+public final class RestoredDirectory {
+    /// A restored history begins at a multiple of this, and at least half of it above the backup's epochs. So it is
+    /// also above the elections since the last backup, and restores on several machines choose the same epoch.
+    private static final long EPOCH_STEP = 1000;
+
+    private RestoredDirectory() {}
+
+    public static long epochAbove(long used) {
+        return ((used + EPOCH_STEP / 2) / EPOCH_STEP + 1) * EPOCH_STEP;
+    }
+
+    /// @param directory an empty dataDir
+    /// @param state has a zxid of the new epoch
+    public static void write(Disk disk, Path directory, Tree state) {
+        long epoch = state.zxid().epoch();
+        try (DataDirectory made = DataDirectory.open(disk, directory, directory, StorageSettings.defaults())) {
+            var unused = made.load(new TreeRecovery(TtlForms.MARKED));
+            made.installSnapshot(state);
+            made.epochs().save(epoch, epoch);
+            // Restores of the same moment on several machines get the same name.
+            long identity = 31 * state.digest().treeDigest() + state.zxid().value();
+            new ForkFile(made.forkFile()).write(Fork.begin(Fork.Kind.RESTORE, epoch, identity));
+        }
+    }
+}

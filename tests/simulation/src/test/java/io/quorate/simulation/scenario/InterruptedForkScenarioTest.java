@@ -1,0 +1,116 @@
+package io.quorate.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The power fails in each disk operation with which a server adopts or leaves a fork. The same quorum must finish.
+final class InterruptedForkScenarioTest {
+
+    /// The long check tries every operation.
+    private static final int STRIDE = Boolean.getBoolean("tests.long") ? 1 : 13;
+
+    /// @param slip leaves `victim` stopped
+    private static void interrupt(int victim, Consumer<ForkedEnsemble> slip, Set<Integer> writes, int... quorum) {
+        boolean isReached = true;
+        for (int operation = 1; isReached; operation += STRIDE) {
+            ForkedEnsemble ensemble = new ForkedEnsemble(operation % 2 == 0).begun();
+            slip.accept(ensemble);
+            IntStream.of(quorum).filter(server -> server != victim).forEach(ensemble::start);
+            isReached = ensemble.site.startAndCutPowerIn(victim, operation);
+            assertThat(isReached || operation > 10)
+                    .as("a server that joins uses its disk")
+                    .isTrue();
+            ensemble.assertServe(writes, quorum);
+        }
+    }
+
+    @Test
+    void aRestoreIsDiscarded() {
+        interrupt(
+                1,
+                ensemble -> {
+                    ensemble.fill(ensemble.site.backUp(3), 1);
+                    ensemble.write(3, 2);
+                },
+                Set.of(1, 2),
+                1,
+                2,
+                3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aForkElectsAnotherServer(int victim) {
+        interrupt(
+                victim,
+                ensemble -> {
+                    ensemble.runAlone(1);
+                    ensemble.write(3, 2);
+                    ensemble.stop(2, 3);
+                },
+                Set.of(1, 2),
+                1,
+                2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void oneServerGrows(int victim) {
+        interrupt(
+                victim,
+                ensemble -> {
+                    ensemble.empty(1, 2, 3);
+                    ensemble.runAlone(1, 2);
+                },
+                Set.of(2),
+                1,
+                2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aShrunkEnsembleGrows(int victim) {
+        interrupt(
+                victim,
+                ensemble -> {
+                    ensemble.stop(2, 3);
+                    ensemble.runAlone(1, 2);
+                },
+                Set.of(1, 2),
+                1,
+                2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aRestoreIsElected(int victim) {
+        interrupt(
+                victim,
+                ensemble -> {
+                    ensemble.fill(ensemble.site.backUp(3), 1, 2, 3);
+                },
+                Set.of(1),
+                1,
+                2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aRecoveryIsElected(int victim) {
+        interrupt(
+                victim,
+                ensemble -> {
+                    ensemble.stop(2, 3);
+                    ensemble.recover(1, true);
+                },
+                Set.of(1),
+                1,
+                2);
+    }
+}

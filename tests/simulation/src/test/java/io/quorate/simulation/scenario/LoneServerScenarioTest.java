@@ -1,0 +1,229 @@
+package io.quorate.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.simulation.operator.Members;
+import io.quorate.simulation.operator.Site.Advice;
+import io.quorate.simulation.operator.Software;
+import io.quorate.storage.directory.DataDirectory;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Servers that have run alone, and then meet other voters. See `docs/decisions/restoring.md`.
+final class LoneServerScenarioTest {
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oneServerGrowsAsSoonAsASecondRuns(boolean reconfigurable) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable);
+        ensemble.runAlone(1, 1);
+
+        ensemble.assertServe(Set.of(1), 1, 2);
+        ensemble.stop(1);
+        ensemble.assertServe(Set.of(1), 2, 3);
+    }
+
+    @Test
+    void anOnlyVoterGrowsByReconfiguration() {
+        Members one = Members.STANDALONE.withVoter(1);
+        ForkedEnsemble ensemble = new ForkedEnsemble(true, one);
+        ensemble.serve(1);
+        ensemble.write(1, 1);
+        for (int server : List.of(2, 3)) {
+            ensemble.site.configure(server, one.withVoter(server));
+            ensemble.serve(server);
+        }
+
+        assertThat(ensemble.site.reconfigure(1, ForkedEnsemble.THREE)).isTrue();
+
+        assertThat(List.of(1, 2, 3))
+                .noneMatch(
+                        server -> ensemble.site.scenario().disk(server).fork().open());
+        ensemble.stop(1);
+        ensemble.assertServe(Set.of(1), 2, 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void emptyServersThatWereFirstYield(boolean reconfigurable) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable);
+        ensemble.runAlone(1, 1);
+        ensemble.serve(2, 3);
+
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 11})
+    void serversThatWereFirstAndHaveWritesStopOnlyWhileTheyAreYoung(int minutes) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        ensemble.runAlone(1, 1);
+        ensemble.serve(2, 3);
+        ensemble.write(2, 2);
+        List.of(1, 2, 3).forEach(server -> ensemble.site.scenario().faults().jumpClock(server, minutes * 60_000L));
+
+        ensemble.assertWait(1);
+
+        assertThat(ensemble.site.serves(2)).isEqualTo(minutes > 10);
+        assertThat(ensemble.site.adviceOf(1))
+                .isEqualTo(minutes > 10 ? new Advice.GiveUpOneSide(List.of(1)) : new Advice.Recover(List.of(1, 2, 3)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void threeShrinkToOneAndGrowAgain(boolean reconfigurable) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
+        ensemble.stop(1, 2);
+        ensemble.runAlone(3, 2);
+
+        ensemble.assertServe(Set.of(1, 2), 3, 1);
+        ensemble.assertServe(Set.of(1, 2), 2);
+        assertThat(List.of(1, 2, 3)).allMatch(server -> ensemble.keptOn(server).isEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMemberWithoutWritesJoinsWithoutAnElection(boolean reconfigurable) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
+        ensemble.runAlone(1);
+        ensemble.write(3, 2);
+
+        ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
+
+        assertThat(ensemble.epoch(3)).isEqualTo(1);
+        assertThat(ensemble.keptOn(1)).containsExactly(1);
+        assertThat(ensemble.reportsLostWrites(1)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMemberWithoutWritesVotesAsItsBaseCould(boolean reconfigurable) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
+        ensemble.runAlone(1);
+        ensemble.write(3, 2);
+        ensemble.stop(3);
+
+        ensemble.assertServe(Set.of(1, 2), 1, 2);
+    }
+
+    @Test
+    void aServerThatHasMissedTheShrinkingLearnsTheMembersFromTheOnlyVoter() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();
+        ensemble.stop(1);
+        assertThat(ensemble.site.reconfigure(3, new Members(List.of(3), List.of(1, 2))))
+                .isTrue();
+        ensemble.stop(2, 3);
+        ensemble.serve(3);
+        assertThat(ensemble.site.reconfigure(3, new Members(List.of(3), List.of(1))))
+                .isTrue();
+
+        ensemble.assertServe(Set.of(1), 1);
+    }
+
+    @Test
+    void aNewMachineJoinsAZooKeeperLeader() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false).begunByZooKeeper();
+        long epoch = ensemble.epoch(3);
+        ensemble.empty(1);
+        ensemble.site.install(1, Software.QUORATE);
+        ensemble.runAlone(1);
+
+        ensemble.assertServe(Set.of(1), 1);
+
+        assertThat(ensemble.epoch(3)).isEqualTo(epoch);
+        ensemble.stop(3);
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void newMachinesThatWereEachTriedOutFormAnEnsemble(boolean reconfigurable) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable);
+        List.of(1, 2, 3).forEach(ensemble::runAlone);
+
+        ensemble.assertServe(Set.of(), 1, 2);
+        ensemble.assertServe(Set.of(), 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void withWritesOnBothSidesTheServerWaitsUntilOneSideIsGivenUp(boolean keepsEnsemble) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ensemble.runAlone(1, 2);
+        ensemble.write(3, 3);
+
+        ensemble.assertWait(1);
+        ensemble.stop(2, 3);
+        ensemble.assertServe(Set.of(1, 3), 2, 3);
+        ensemble.assertWait(1);
+
+        assertThat(List.of(1, 2, 3)).map(ensemble.site::adviceOf).containsOnly(new Advice.GiveUpOneSide(List.of(1)));
+        assertThat(ensemble.site.writesInFiles(1, SimulatedFiles::isZooKeepers)).containsExactly(1, 2);
+        ensemble.empty(keepsEnsemble ? new int[] {1} : new int[] {2, 3});
+        ensemble.assertServe(Set.of(1, keepsEnsemble ? 3 : 2), 1, 2, 3);
+    }
+
+    @Test
+    void aStandaloneDirectoryOfAnEarlierReleaseIsAForkWithAnEmptyBase() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ensemble.runAlone(1);
+        ensemble.site.files(1).delete(DataDirectory.FORK::equals);
+        ensemble.write(3, 2);
+
+        ensemble.assertWait(1);
+        ensemble.stop(1);
+        ensemble.assertWait(1);
+
+        ensemble.assertServe(Set.of(1, 2), 2, 3);
+    }
+
+    @Test
+    void aForkThatOtherSoftwareHasEndedDoesNotComeBack() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        ensemble.runAlone(1, 1);
+        ensemble.site.install(1, Software.ZOOKEEPER);
+        ensemble.assertServe(Set.of(1), 1, 2);
+        ensemble.serve(3);
+        ensemble.stop(1);
+        ensemble.assertServe(Set.of(1), 2, 3);
+        ensemble.write(2, 2);
+
+        ensemble.site.install(1, Software.QUORATE);
+
+        ensemble.assertServe(Set.of(1, 2), 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 1})
+    void emptiedServersYieldToDataWithoutAnIdWhateverTheirClocksSay(int days) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ensemble.stop(1);
+        ensemble.site.removeQuoratesFiles(1);
+        ensemble.empty(2, 3);
+        List.of(2, 3)
+                .forEach(server -> ensemble.site.scenario().faults().jumpClock(server, TimeUnit.DAYS.toMillis(days)));
+        ensemble.serve(2, 3);
+
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
+    }
+
+    @Test
+    void equalZxidsDoNotMixTwoTrees() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ensemble.stop(1);
+        ensemble.site.removeQuoratesFiles(1);
+        ensemble.empty(2, 3);
+        List.of(2, 3)
+                .forEach(server -> ensemble.site.scenario().faults().jumpClock(server, -TimeUnit.DAYS.toMillis(1)));
+        ensemble.serve(2, 3);
+        ensemble.write(3, 2);
+
+        ensemble.assertServe(Set.of(2), 1, 2, 3);
+
+        assertThat(ensemble.keptOn(1)).containsExactly(1);
+    }
+}

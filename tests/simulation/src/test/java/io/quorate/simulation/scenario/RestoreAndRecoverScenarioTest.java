@@ -1,0 +1,218 @@
+package io.quorate.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.model.Zxid;
+import io.quorate.simulation.operator.Members;
+import io.quorate.simulation.operator.Site.Advice;
+import io.quorate.simulation.operator.Software;
+import io.quorate.storage.directory.DataDirectory;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntConsumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// `quorate restore` and `quorate recover` on some of the servers. See `docs/decisions/restoring.md`.
+final class RestoreAndRecoverScenarioTest {
+
+    /// The backup has write 1, and the ensemble also has write 2.
+    private static IntConsumer backUpAndWrite(ForkedEnsemble ensemble) {
+        IntConsumer backup = ensemble.site.backUp(3);
+        ensemble.write(3, 2);
+        return backup;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestoredMajorityIsServed(boolean reconfigurable) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
+        ensemble.fill(backUpAndWrite(ensemble), 1, 2);
+
+        ensemble.assertWait(1);
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
+
+        assertThat(ensemble.keptOn(3)).contains(2);
+    }
+
+    @Test
+    void aRestoreIsServedAmongZooKeepers() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ensemble.fill(backUpAndWrite(ensemble), 1, 2, 3);
+        ensemble.site.install(1, Software.ZOOKEEPER);
+
+        ensemble.assertServe(Set.of(1), 1, 2);
+        ensemble.assertServe(Set.of(1), 3);
+
+        assertThat(ensemble.site.log()).doesNotContain("is discarded");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestoreServerByServerIsDiscarded(boolean reconfigurable) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
+        IntConsumer backup = backUpAndWrite(ensemble);
+
+        for (int server : List.of(1, 2, 3)) {
+            ensemble.fill(backup, server);
+            ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
+            assertThat(ensemble.site.log())
+                    .contains(server + "  Warning[message=The restore of this server is discarded");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anIntactServerBeatsARestoredAndAnEmptyOne(boolean reconfigurable) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
+        ensemble.fill(backUpAndWrite(ensemble), 1);
+        ensemble.empty(2);
+        ensemble.stop(3);
+
+        ensemble.assertWait(1, 2);
+        ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void differentRestoresWaitForARecovery(boolean reconfigurable) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
+        ensemble.fill(backUpAndWrite(ensemble), 1);
+        ensemble.fill(ensemble.site.backUp(3), 2);
+        ensemble.empty(3);
+
+        ensemble.assertWait(1, 2, 3);
+
+        assertThat(ensemble.site.adviceOf(3)).isEqualTo(new Advice.Recover(List.of(1, 2)));
+        ensemble.recover(1, true);
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBackupSeedsOneServerEvenIfTheOthersAreFirst(boolean reconfigurable) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
+        ensemble.fill(backUpAndWrite(ensemble), 1);
+        ensemble.empty(2, 3);
+        ensemble.serve(2, 3);
+
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
+    }
+
+    @Test
+    void aRestoreOfAnEarlierReleaseWinsAndTheOthersKeepTheirFiles() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ensemble.fill(backUpAndWrite(ensemble), 1);
+        ensemble.site.files(1).delete(DataDirectory.FORK::equals);
+        ensemble.stop(2);
+
+        ensemble.assertServe(Set.of(1), 1, 3);
+
+        assertThat(ensemble.keptOn(3)).contains(2);
+    }
+
+    /// Only servers 2 and 3 have write 2. All servers are stopped.
+    private static ForkedEnsemble withLostMajority(boolean reconfigurable) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
+        ensemble.stop(1);
+        ensemble.write(3, 2);
+        ensemble.stop(2, 3);
+        return ensemble;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void lostServersStopForARecoveredVoterThatServes(boolean reconfigurable) {
+        ForkedEnsemble ensemble = withLostMajority(reconfigurable);
+        ensemble.recover(1, false);
+        ensemble.serve(1);
+        ensemble.write(1, 3);
+
+        if (!reconfigurable) {
+            ensemble.assertWait(2, 3);
+            ensemble.stop(1);
+            ensemble.site.configure(1, ForkedEnsemble.THREE);
+        }
+
+        ensemble.assertServe(Set.of(1, 3), 1, 2, 3);
+        assertThat(List.of(2, 3))
+                .allMatch(lost -> ensemble.keptOn(lost).contains(2) && ensemble.reportsLostWrites(lost));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oneLostServerElectsARecoveryThatKeepsItsMembers(boolean isEmpty) {
+        ForkedEnsemble ensemble = withLostMajority(true);
+        ensemble.recover(1, true);
+        if (isEmpty) {
+            ensemble.empty(2);
+        }
+
+        ensemble.assertServe(Set.of(1), 1, 2);
+
+        assertThat(ensemble.reportsLostWrites(2)).isEqualTo(!isEmpty);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anIdleRecoveryDoesNotOverruleALaterEpoch(boolean reconfigurable) {
+        ForkedEnsemble ensemble = withLostMajority(reconfigurable);
+        ensemble.recover(1, true);
+        ensemble.serve(2, 3);
+        ensemble.stop(2, 3);
+
+        ensemble.assertWait(1, 2);
+        ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    void theVotersSaveNothingOfADrill(int server) {
+        Members members = new Members(List.of(1, 2, 3), List.of(4));
+        ForkedEnsemble ensemble = new ForkedEnsemble(true, members).begun();
+        ensemble.site.setCutOff(server, true);
+        ensemble.recover(server, false);
+        ensemble.serve(server);
+        ensemble.write(server, 2);
+        ensemble.stop(server);
+        ensemble.site.configure(server, members);
+        ensemble.site.setCutOff(server, false);
+
+        ensemble.assertWait(server);
+        ensemble.stop(2, 3);
+
+        ensemble.assertServe(Set.of(1), 2, 3);
+        assertThat(ensemble.site.scenario().disk(3).roster().recoveredEpoch()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRecoveredObserverThatServesDoesNotStopTheVoters(boolean reconfigurable) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable, new Members(List.of(1, 2, 3), List.of(4))).begun();
+        ensemble.stop(1, 2, 3);
+        ensemble.recover(4, false);
+        ensemble.serve(4);
+        ensemble.write(4, 2);
+
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
+    }
+
+    @Test
+    void theConfigurationOfAnAbandonedRecoveryIsReplaced() {
+        ForkedEnsemble ensemble = withLostMajority(true);
+        ensemble.recover(1, true);
+        ensemble.empty(1);
+        ensemble.serve(2, 3);
+
+        ensemble.assertServe(Set.of(1, 2), 1);
+
+        assertThat(ensemble.site
+                        .scenario()
+                        .machine(1)
+                        .storedConfigurations()
+                        .current()
+                        .version())
+                .isEqualTo(Zxid.startOf(1).value());
+    }
+}

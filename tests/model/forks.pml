@@ -1,7 +1,7 @@
 /*
  * Forks: directories that have begun an epoch without a quorum. An operator runs any of three voters alone, or
  * restores, recovers or empties it, ACTIONS times in all. An election and its discovery are one step.
- * A learner replaces its history in up to five steps, and may crash after each.
+ * A learner replaces its history in up to seven steps, and may crash after each.
  */
 #include "common.pml"
 
@@ -22,18 +22,19 @@ mtype = {
   NO_SECOND_CHECK,  /* notOverruled: a fork trusts an elector's notification, and does not check its learners */
   SUPPORT_ANY,      /* notOverruled: a fork without writes votes for a history before its base */
   EARLY_RECOVERY,   /* notStopped: a recovered voter reports the recovery as soon as it sees an elector */
-  NAME_FIRST,       /* notErased: a learner saves its leader's name before the marker and the data */
+  NAME_FIRST,       /* notErased: a learner saves its leader's name before the data */
   EQUAL_ZXIDS,      /* notMixed: a fork with writes joins a leader, and takes a DIFF */
-  PLAIN_MARKER,     /* resumable: an elector abstains after a crash */
+  PLAIN_MARKER,     /* resumable: an intact elector saves a marker, and abstains after a crash */
   GROWN,            /* goal: a quorum continues a history with a write that one server made alone */
   DISCARDED,        /* goal: a restored server joins a quorum that serves */
+  ENDED_EARLY,      /* goal: a fork ends before its elector has its write, and later sets that write aside */
   SURVIVED,         /* goal: a server keeps its files with a write that the recovered voter lacks */
 
   /* search ACTIONS=2 */
   NAME_STAYS,       /* notOverruled: a discarded fork keeps its name if the leader has none */
   LONE_BASE,        /* notOverruled: a fork of a fork takes the lone epoch as its base */
   RECORD_FIRST,     /* notOverruled: a fork deletes its record before it lowers its epoch */
-  MARKED_NAME,      /* notErased: a server with a marker wins a roll call, and keeps its name */
+  UNSAVED_CALL,     /* resumable: an elector forgets the result of a roll call in a crash */
   RESTORED,         /* goal: a forgotten server with a later write joins two restored ones */
   SEEDED            /* goal: a fork wins a roll call, and leads an emptied server */
 }
@@ -58,6 +59,7 @@ byte tree[3];          /* a bit for each write */
 byte position[3] = EPOCH;
 byte accepted[3] = 1;
 byte name[3];
+byte lastEpoch[3];     /* the last epoch that was begun alone under that name */
 byte fork[3];          /* 0 if there is none, or it has ended */
 byte base[3];
 bool written[3];
@@ -66,10 +68,12 @@ byte marker[3];        /* the lowest rank for which a rejoining server votes; 0 
 /* In memory. */
 #define SYNCHRONIZED 0
 #define ADMITTED     1
-#define MARKED       2
-#define INSTALLED    3
-#define LOWERED      4
-#define NAMED        5
+#define DISCARDING   2
+#define RENAMED      3
+#define EMPTIED      4
+#define RECEIVING    5
+#define INSTALLED    6
+#define NAMED        7
 byte leader[3] = NONE;
 byte step[3];
 bool isElector[3];     /* its leader's epoch rests on its promise */
@@ -90,6 +94,7 @@ hidden byte peer, best, mayResume, isRepeated;
 #define follows(x, y) (leader[x] == (y) && step[x] == SYNCHRONIZED)
 #define isFork(x)    (fork[x] && !planted(VOTES_WITH_EPOCH))
 #define rank(x)      (isFork(x) -> base[x] : position[x])
+#define shares(x, y) (fork[x] && name[x] == name[y] && (fork[y] || lastEpoch[y] >= lastEpoch[x]))
 #define wholeTree(x) (marker[x] -> 0 : tree[x])
 
 /* Every voter is in the rosters, so an empty base fails their check. */
@@ -99,7 +104,7 @@ hidden byte peer, best, mayResume, isRepeated;
 #define elects(x, y) (!marker[y] && !written[x] && ( \
     votesByBase(x) && (rank(y) >= rank(x) || planted(SUPPORT_ANY) && fork[x] || \
                        planted(NO_SECOND_CHECK) && sawElector[y]) || \
-    !marker[x] && name[x] == name[y] && (fork[x] || fork[y]) && position[y] >= position[x] || \
+    !marker[x] && (shares(x, y) || shares(y, x)) && position[y] >= position[x] || \
     marker[x] && (rank(y) >= marker[x] || fork[y] >= RECOVERY && rank(y) >= rank(x)) || \
     called[x] && rank(y) + 1 >= called[x] && rank(y) >= rank(x) && (rank(y) > 0 || called[y])))
 
@@ -124,11 +129,12 @@ inline stop() {
 
 /* ---- the operator */
 
-inline beginFork(kind, epoch) {
+inline beginEpochAlone(kind, forkName, epoch) {
   actions++;
+  name[me] = forkName;
   fork[me] = kind;
-  name[me] = (kind == RESTORE -> RESTORE_NAME : actions);
   accepted[me] = epoch;
+  lastEpoch[me] = accepted[me];
   position[me] = accepted[me] * EPOCH;
   marker[me] = 0;
   called[me] = 0
@@ -145,6 +151,7 @@ inline emptyDisk() {
   erase();
   actions++;
   name[me] = 0;
+  lastEpoch[me] = 0;
   accepted[me] = 0;
   position[me] = 0;
   marker[me] = NEVER;
@@ -157,23 +164,24 @@ inline restore() {
   erase();
   isIntended = isIntended || restored;
   restored = restored | 1 << me;
-  beginFork(RESTORE, RESTORE_EPOCH);
+  beginEpochAlone(RESTORE, RESTORE_NAME, RESTORE_EPOCH);
   marker[me] = (isRepeated -> NEVER : 0)
 }
 
-/* The base of a recovery is no position that the server has had, so the fork stays a recovery. */
+/* An open fork keeps its kind, its name and its base. */
 inline runAlone() {
   base[me] = (planted(LONE_BASE) -> position[me] : rank(me));
-  fork[me] = (fork[me] >= RECOVERY -> fork[me] : ALONE);
-  beginFork(fork[me], accepted[me] + 1);
-  recovery = (fork[me] >= RECOVERY -> name[me] : recovery)
+  if
+  :: fork[me] -> beginEpochAlone(fork[me], name[me], accepted[me] + 1)
+  :: else -> beginEpochAlone(ALONE, actions, accepted[me] + 1)
+  fi
 }
 
 /* The base covers the whole of the server's last shared epoch. That of a survivor covers all. */
 inline recover(kind) {
   base[me] = (kind == SURVIVOR -> RECOVERY_EPOCH * EPOCH : rank(me) | (EPOCH - 1));
   isIntended = isIntended || kind == SURVIVOR;
-  beginFork(kind, RECOVERY_EPOCH);
+  beginEpochAlone(kind, actions, RECOVERY_EPOCH);
   recovery = name[me]
 }
 
@@ -204,7 +212,6 @@ inline commit(voter) {
 
 #define losesOwnWrites(x) (written[x] && rank(x) < best)
 
-/* A winner with a marker may have the tree of one history and the name of another, so it takes a new name. */
 inline rollCall() {
   best = max(rank(0), rank(1));
   best = max(best, rank(2));
@@ -212,12 +219,7 @@ inline rollCall() {
   :: losesOwnWrites(0) || losesOwnWrites(1) || losesOwnWrites(2)
   :: else ->
      called[me] = best + 1;
-     if
-     :: marker[me] && rank(me) == best ->
-        marker[me] = 0;
-        name[me] = (planted(MARKED_NAME) -> name[me] : RESTORE_NAME + 1 + me)
-     :: else
-     fi
+     marker[me] = (rank(me) == best -> 0 : marker[me])
   fi
 }
 
@@ -258,10 +260,34 @@ inline obey(voter) {
 /* ---- synchronization */
 
 #define lostWrites (tree[me] & ~tree[peer])
+#define leavesFork (fork[me] && !shares(me, peer))
+
+/* After a crash, the files may be neither the fork's nor the leader's. */
+inline renameFork() {
+  name[me] = (planted(NAME_STAYS) -> name[me] : RESTORE_NAME + 1 + me);
+  base[me] = (fork[me] == ALONE && !marker[me] -> base[me] : 0);
+  fork[me] = ALONE
+}
+
+/* The old files are kept. Storage adopts the epoch of the snapshot, which may end a fork. */
+inline install() {
+  tree[me] = tree[peer];
+  best = (name[peer] == RESTORE_NAME -> RESTORE_EPOCH : (recovery && name[peer] == recovery -> RECOVERY_EPOCH : 0));
+  best = best * EPOCH;
+  for (v : 0 .. WRITES - 1) {
+    best = (tree[me] & 1 << v -> max(best, zxid[v]) : best)
+  }
+  position[me] = max(epochOf(me) * EPOCH, best);
+  if
+  :: epochOf(me) > lastEpoch[me] -> closeFork(me)
+  :: else
+  fi
+}
 
 inline finish() {
   closeFork(me);
   tree[me] = tree[peer];
+  lastEpoch[me] = (name[me] == name[peer] -> lastEpoch[peer] : lastEpoch[me]);
   position[me] = position[peer];
   accepted[me] = accepted[peer];
   marker[me] = 0;
@@ -271,35 +297,63 @@ inline finish() {
   step[me] = SYNCHRONIZED
 }
 
+/* An intact learner saves no marker, unless it has missed a recovery. */
+inline acceptEpoch() {
+  accepted[me] = accepted[peer];
+  if
+  :: (marker[me] || called[me]) && !planted(UNSAVED_CALL) || planted(PLAIN_MARKER) ||
+     recovery && name[peer] == recovery ->
+     marker[me] = (isElector[me] && !planted(PLAIN_MARKER) -> epochOf(peer) * EPOCH : NEVER)
+  :: else
+  fi;
+  if
+  :: leavesFork -> renameFork()
+  :: else
+  fi
+}
+
 inline synchronize() {
   peer = leader[me];
   if
-  :: step[me] == ADMITTED && !marker[me] && (name[me] == name[peer] || planted(EQUAL_ZXIDS)) ->
+  :: step[me] == ADMITTED && !marker[me] && (name[me] == name[peer] && !leavesFork || planted(EQUAL_ZXIDS)) ->
      require(notMixed, !(zxid[0] == zxid[1] && lostWrites && tree[peer] & ~tree[me]));
      require(notErased, !lostWrites);
      finish()
   :: step[me] == ADMITTED && planted(NAME_FIRST) && name[me] != name[peer] ->
      name[me] = name[peer];
      stop()
-  :: step[me] == MARKED ->  /* the old files are kept */
-     reach(DISCARDED, fork[me] == RESTORE && committed && !isElector[me]);
-     reach(SURVIVED, recovery && name[peer] == recovery && lostWrites);
-     reach(RESTORED, name[peer] == RESTORE_NAME && !isElector[me] && lostWrites);
-     tree[me] = (planted(RECORD_FIRST) -> tree[me] : tree[peer]);
-     step[me] = (fork[me] -> INSTALLED : LOWERED)
-  :: step[me] == INSTALLED ->  /* the lower epoch makes the record void */
-     position[me] = (planted(RECORD_FIRST) -> position[me] : base[me] / EPOCH * EPOCH);
+  :: step[me] == DISCARDING ->
+     reach(DISCARDED, fork[me] == RESTORE && committed);
+     renameFork();
+     step[me] = RENAMED
+  :: step[me] == RENAMED ->  /* the old files are kept */
+     tree[me] = 0;
+     fork[me] = (planted(RECORD_FIRST) -> 0 : fork[me]);
+     step[me] = EMPTIED
+  :: step[me] == EMPTIED ->  /* the lower epoch makes the record void */
+     position[me] = 0;
      accepted[me] = accepted[peer];
      name[me] = (planted(NAME_STAYS) -> name[me] : 0);
+     lastEpoch[me] = (planted(NAME_STAYS) -> lastEpoch[me] : 0);
      closeFork(me);
-     step[me] = LOWERED
-  :: step[me] == LOWERED ->
+     step[me] = RECEIVING
+  :: step[me] == RECEIVING ->
+     reach(ENDED_EARLY, !recovery && lostWrites);
+     reach(SURVIVED, recovery && name[peer] == recovery && lostWrites);
+     reach(RESTORED, name[peer] == RESTORE_NAME && !isElector[me] && lostWrites);
+     install();
+     step[me] = INSTALLED
+  :: step[me] == INSTALLED ->
      name[me] = (planted(NAME_STAYS) && !name[peer] -> name[me] : name[peer]);
+     lastEpoch[me] = (name[me] == name[peer] -> lastEpoch[peer] : lastEpoch[me]);
+     closeFork(me);
      step[me] = NAMED
   :: step[me] == NAMED -> finish()
   :: else ->
-     marker[me] = (isElector[me] && !planted(PLAIN_MARKER) -> epochOf(peer) * EPOCH : NEVER);
-     step[me] = MARKED
+     if
+     :: leavesFork && !isElector[me] -> marker[me] = NEVER; step[me] = DISCARDING
+     :: else -> acceptEpoch(); step[me] = RECEIVING
+     fi
   fi
 }
 
@@ -335,7 +389,8 @@ active [3] proctype server() provided (step[0] + step[1] + step[2] == SYNCHRONIZ
   :: d_step { mayAct && !marker[me] && !recovery -> recover(SURVIVOR) }
   :: d_step {
        writes < WRITES && isLooking(me) && !marker[me] && !called[me] && accepted[me] == epochOf(me) &&
-       (fork[me] == ALONE || fork[me] == SURVIVOR) -> writeAlone()
+       (fork[me] == ALONE || fork[me] == SURVIVOR || fork[me] == RESTORE && lastEpoch[me] > RESTORE_EPOCH) ->
+       writeAlone()
      }
   :: d_step { mayCommit(next) -> commit(next) }
   :: d_step { mayCommit(previous) -> commit(previous) }

@@ -28,15 +28,16 @@ import org.jspecify.annotations.Nullable;
 /// files, also as another flavor.
 ///
 /// The server is embedded in the test's JVM unless the test needs a process ({@link #asProcess}). All servers are
-/// processes with `-Dacceptance.processes=true`, with `-Dacceptance.java=HOME`, and in the long profile.
+/// processes with `-Dacceptance.processes=true`, with `-Dacceptance.java=HOME`, and in the long profile unless
+/// `-Dacceptance.processes=false` is given.
 public final class Member {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final int LAST_LINES = 80;
     private static final String STATE_CHANGED = "Peer state changed: ";
 
-    private static final boolean ALL_FORKED = Boolean.getBoolean("acceptance.processes")
-            || Boolean.getBoolean("tests.long")
-            || System.getProperty("acceptance.java") != null;
+    private static final boolean ALL_FORKED =
+            Boolean.parseBoolean(System.getProperty("acceptance.processes", System.getProperty("tests.long", "false")))
+                    || System.getProperty("acceptance.java") != null;
 
     /// The interval of the leader's check for empty containers. ZooKeeper reads it only as a system property.
     private static final String CONTAINER_CHECK_INTERVAL = "znode.container.checkIntervalMs";

@@ -28,18 +28,29 @@ public final class RawSession implements AutoCloseable {
     private int xid;
 
     public RawSession(Member member, int timeoutMillis) throws IOException {
-        this(member, timeoutMillis, 0, new byte[16]);
+        this(member, timeoutMillis, REPLY_TIMEOUT_MILLIS);
     }
 
-    private RawSession(Member member, int timeoutMillis, long id, byte[] password) throws IOException {
-        socket = new FrameSocket(member.clientPort(), REPLY_TIMEOUT_MILLIS);
-        send(out -> new ConnectRequest(0, 0, timeoutMillis, id, password, false).serialize(out, ""));
-        handshake.deserialize(receive(), "");
+    /// For a server that may never reply.
+    public RawSession(Member member, int timeoutMillis, int replyTimeoutMillis) throws IOException {
+        this(member, timeoutMillis, replyTimeoutMillis, 0, new byte[16]);
+    }
+
+    private RawSession(Member member, int timeoutMillis, int replyTimeoutMillis, long id, byte[] password)
+            throws IOException {
+        socket = new FrameSocket(member.clientPort(), replyTimeoutMillis);
+        try {
+            send(out -> new ConnectRequest(0, 0, timeoutMillis, id, password, false).serialize(out, ""));
+            handshake.deserialize(receive(), "");
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
     }
 
     /// The result has the timeout 0 if the session has expired.
     public RawSession resumeAt(Member member) throws IOException {
-        return new RawSession(member, timeoutMillis(), id(), handshake.getPasswd());
+        return new RawSession(member, timeoutMillis(), REPLY_TIMEOUT_MILLIS, id(), handshake.getPasswd());
     }
 
     public int timeoutMillis() {

@@ -52,6 +52,7 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedSite implements Site {
     private static final int POLL_MILLIS = 20;
     private static final int MAX_LOG_LINES = 50_000;
+    private static final int MAX_NOTIFICATIONS = 100_000;
     private static final int REPLY_MILLIS = 3000;
 
     /// A start and a synchronization take fewer disk operations.
@@ -65,6 +66,7 @@ final class SimulatedSite implements Site {
     private final List<Supplier<String>> log = new ArrayList<>();
     private boolean isCutOff;
     private int clients;
+    private int notifications;
     private long recoveredEpoch;
 
     SimulatedSite(long seed, boolean reconfigurable) {
@@ -89,6 +91,9 @@ final class SimulatedSite implements Site {
     private void observe(int server, Object moment) {
         if (moment instanceof Effect.ImpasseChanged(var impasse)) {
             impasses.compute(server, (_, _) -> impasse);
+        }
+        if (moment instanceof Effect.SendNotification && ++notifications > MAX_NOTIFICATIONS) {
+            throw Guarantee.I_LIVENESS.violation("the servers answer each other's votes without end");
         }
         if (moment instanceof Effect.Report && !(moment instanceof Effect.Progressed)) {
             note(server, moment);

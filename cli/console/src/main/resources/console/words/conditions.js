@@ -148,8 +148,10 @@ export const CONDITIONS = {
     '最新的数据位于损坏的文件中。要从仍可读取的部分继续，请%s',
   'Servers that have acknowledged writes without the ensemble do not join it: %s.':
     '以下服务器曾脱离集群确认过写入，因此不会加入集群：%s。',
-  "Choose which data to keep. To keep the ensemble's data, stop the waiting servers (%s), move their version-2 aside, and start them. To keep the data of a waiting voter, do that on all other servers.":
-    '请选择保留哪份数据。要保留集群的数据，请停止等待中的服务器（%s），移走其 version-2，然后启动。要保留某台等待中的投票服务器的数据，请对其余所有服务器执行同样的操作。',
+  'Server %s was recovered, and serves as the only voter. To let the other servers join, put its zoo.cfg.before-recovery-EPOCH back as zoo.cfg, and restart it.':
+    '服务器 %s 已执行恢复，正作为唯一的投票服务器提供服务。要让其他服务器加入，请将它的 zoo.cfg.before-recovery-EPOCH 还原为 zoo.cfg，然后重启它。',
+  "Choose which data to keep. To keep the ensemble's data, stop the waiting servers (%s), move their version-2 aside in dataDir and dataLogDir, and start them with the ensemble's configuration. To keep the data of a waiting voter, do that on all other servers.":
+    '请选择保留哪份数据。要保留集群的数据，请停止等待中的服务器（%s），移走其 dataDir 和 dataLogDir 中的 version-2，然后用集群的配置启动。要保留某台等待中的投票服务器的数据，请对其余所有服务器执行同样的操作。',
   "This server's znodes differ from its last leader's, so it does not lead. Start the other voters. To let it lead with what its files contain, restart it.":
     '本服务器的 znode 与上一任 leader 不一致，因此不担任 leader。请启动其他投票服务器。要让它以文件中的数据担任 leader，请重启它。',
   'No voter has a history with which it may lead. Bring the data directories back, or %s':

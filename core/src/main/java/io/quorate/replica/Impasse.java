@@ -26,6 +26,8 @@ public record Impasse(Cause cause, List<ServerId> servers, ServerId survivor, Zx
 
         /// The `servers` have acknowledged writes alone, and the ensemble has a leader without these writes.
         FORKED,
+        /// The `survivor` leads as the only voter since its recovery, and gives the others no data yet.
+        RECOVERED_ALONE,
 
         /// The tree of this server differs from that of its last leader, so it does not lead.
         WRONG_TREE

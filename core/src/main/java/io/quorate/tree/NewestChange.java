@@ -1,8 +1,10 @@
 package io.quorate.tree;
 
+import io.quorate.model.StoredStat;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.snapshot.ZnodeImage;
 import java.util.Iterator;
+import java.util.function.ToLongFunction;
 
 /// The highest zxid in the stats of a tree. In a fuzzy snapshot it may be after the tree's own zxid.
 public final class NewestChange {
@@ -10,13 +12,21 @@ public final class NewestChange {
 
     /// Visits every znode.
     public static Zxid in(Tree tree) {
+        return newest(tree, stat -> Math.max(stat.mzxid(), stat.pzxid()));
+    }
+
+    /// The same without deletions, which a server also makes by itself.
+    public static Zxid ofDataIn(Tree tree) {
+        return newest(tree, StoredStat::mzxid);
+    }
+
+    private static Zxid newest(Tree tree, ToLongFunction<StoredStat> zxid) {
         long newest = 0;
         for (Iterator<ZnodeImage> znodes = tree.znodes(); znodes.hasNext(); ) {
             ZnodeImage znode = znodes.next();
             // Its mzxid is the version of the configuration, which need not be a txn.
             if (!znode.path().equals("/zookeeper/config")) {
-                newest = Math.max(
-                        newest, Math.max(znode.stat().mzxid(), znode.stat().pzxid()));
+                newest = Math.max(newest, zxid.applyAsLong(znode.stat()));
             }
         }
         return new Zxid(newest);

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 /// @param hasBase whether the server still has all that it acknowledged up to the base, so that it may vote by
 /// the base
 /// @param written whether this server has acknowledged changes of znodes alone
+/// @param lastWrite the last of these changes, in the report of an open fork; otherwise {@link Zxid#ZERO}
 public record Fork(
         long name,
         Kind kind,
@@ -30,8 +31,9 @@ public record Fork(
         Zxid baseZxid,
         boolean hasBase,
         boolean written,
-        boolean open) {
-    public static final Fork NONE = new Fork(0, Kind.ALONE, 0, 0, 0, Zxid.ZERO, false, false, false);
+        boolean open,
+        Zxid lastWrite) {
+    public static final Fork NONE = new Fork(0, Kind.ALONE, 0, 0, 0, Zxid.ZERO, false, false, false, Zxid.ZERO);
 
     /// How a fork began. Encoded by name.
     public enum Kind {
@@ -45,28 +47,46 @@ public record Fork(
     ///
     /// @param identity equal for directories that begin the same fork
     public static Fork begin(Kind kind, long epoch, long identity) {
-        return new Fork(identity == 0 ? 1 : identity, kind, epoch, epoch, 0, Zxid.ZERO, false, false, true);
+        return new Fork(identity == 0 ? 1 : identity, kind, epoch, epoch, 0, Zxid.ZERO, false, false, true, Zxid.ZERO);
     }
 
     public Fork withBase(long epoch, Zxid zxid) {
-        return new Fork(name, kind, firstEpoch, lastEpoch, epoch, zxid, true, written, open);
+        return new Fork(name, kind, firstEpoch, lastEpoch, epoch, zxid, true, written, open, lastWrite);
     }
 
     public Fork withoutBase() {
-        return new Fork(name, kind, firstEpoch, lastEpoch, baseEpoch, baseZxid, false, written, open);
+        return new Fork(name, kind, firstEpoch, lastEpoch, baseEpoch, baseZxid, false, written, open, lastWrite);
     }
 
     public Fork withWritten(boolean isWritten) {
-        return new Fork(name, kind, firstEpoch, lastEpoch, baseEpoch, baseZxid, hasBase, isWritten, open);
+        return new Fork(name, kind, firstEpoch, lastEpoch, baseEpoch, baseZxid, hasBase, isWritten, open, lastWrite);
+    }
+
+    public Fork withLastWrite(Zxid zxid) {
+        return new Fork(name, kind, firstEpoch, lastEpoch, baseEpoch, baseZxid, hasBase, written, open, zxid);
+    }
+
+    /// The same epochs as a fork that no other server has, without a base.
+    public Fork renamed(long identity) {
+        return begin(Kind.ALONE, firstEpoch, identity).continuedIn(lastEpoch);
     }
 
     public Fork continuedIn(long epoch) {
         return new Fork(
-                name, kind, firstEpoch, Math.max(lastEpoch, epoch), baseEpoch, baseZxid, hasBase, written, open);
+                name,
+                kind,
+                firstEpoch,
+                Math.max(lastEpoch, epoch),
+                baseEpoch,
+                baseZxid,
+                hasBase,
+                written,
+                open,
+                lastWrite);
     }
 
     public Fork ended() {
-        return new Fork(name, kind, firstEpoch, lastEpoch, baseEpoch, baseZxid, hasBase, written, false);
+        return new Fork(name, kind, firstEpoch, lastEpoch, baseEpoch, baseZxid, hasBase, written, false, lastWrite);
     }
 
     /// What this record says of a directory whose current epoch is `epoch`. A record is saved before its
@@ -105,6 +125,7 @@ public record Fork(
             out.writeString(kind.name());
             List.of(firstEpoch, lastEpoch, baseEpoch, baseZxid.value()).forEach(out::writeLong);
             List.of(hasBase, written, open).forEach(out::writeBoolean);
+            out.writeLong(lastWrite.value());
         }
     }
 
@@ -121,7 +142,8 @@ public record Fork(
                         new Zxid(in.readLong()),
                         in.readBoolean(),
                         in.readBoolean(),
-                        in.readBoolean());
+                        in.readBoolean(),
+                        new Zxid(in.readLong()));
     }
 
     /// A kind of a later release counts as a restore, which has the fewest rights.

@@ -33,7 +33,17 @@ public record Progress(Map<ServerId, Mark> marks, List<EpochStart> epochs) {
 
     /// @param after the end of the history with which the epoch was established
     /// @param wallMillis when that was. It tells two epochs with the same number apart
-    public record EpochStart(long epoch, Zxid after, long wallMillis) {}
+    public record EpochStart(long epoch, Zxid after, long wallMillis) {
+        /// Whether a history with this record lacks `txn`: a later epoch began without that txn, or the txn's
+        /// epoch was established a second time.
+        ///
+        /// @param holders the records of a history that has the txn
+        public boolean excludes(Zxid txn, List<EpochStart> holders) {
+            return txn.epoch() == epoch
+                    ? holders.stream().anyMatch(other -> other.epoch == epoch && !other.equals(this))
+                    : txn.epoch() < epoch && txn.isAfter(after);
+        }
+    }
 
     public Progress {
         marks = Collections.unmodifiableMap(new TreeMap<>(marks));

@@ -219,6 +219,9 @@ public final class Replica {
         if (role instanceof Looking looking) {
             transitionTo(looking.onReached());
         }
+        if (mayAdoptConfig()) {
+            context.standing().configs().onNotification(notification);
+        }
         if (mayAdoptConfig()
                 && context.standing().configs().accepts(notification)
                 && membership.adoptNewerConfig(from, notification)) {

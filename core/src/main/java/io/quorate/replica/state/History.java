@@ -38,6 +38,8 @@ public final class History {
     /// Lets the txns of a batch share their pages: on the leader when they are proposed, elsewhere when applied.
     private final TreeDraft draft = new TreeDraft();
 
+    private final LastWrite lastWrite = new LastWrite();
+
     private Tree tree;
     private Zxid lastLogged;
     private Zxid durable;
@@ -69,6 +71,7 @@ public final class History {
         this.recent = recent;
         recentChanges = new RecentChanges(watchHistoryBytes, tree.zxid());
         recovered.recent().forEach(recent::add);
+        lastWrite.reset(tree, recovered.recent());
         lastLogged = tree.zxid();
         durable = lastLogged;
         lastMove = lastLogged;
@@ -109,6 +112,11 @@ public final class History {
 
     public Zxid lastLogged() {
         return lastLogged;
+    }
+
+    /// The last logged txn in which a client has changed a znode. It may visit every znode once.
+    public Zxid lastWrite() {
+        return lastWrite.in(tree);
     }
 
     /// The last applied txn that may have moved a session. After a start or a snapshot, that is any txn up to then.
@@ -190,6 +198,7 @@ public final class History {
         }
         pending.addLast(new Entry(txn, applied));
         lastLogged = txn.zxid();
+        lastWrite.onLogged(txn);
         loggedBytes += txn.encoded().length;
         unflushed.addLast(txn);
         unflushedBytes += txn.encoded().length;
@@ -241,6 +250,7 @@ public final class History {
         unflushedBytes = 0;
         recent.clear();
         draft.close();
+        lastWrite.reset(other, List.of());
         tree = other;
         recentChanges.reset(tree.zxid());
         lastLogged = tree.zxid();
@@ -299,6 +309,7 @@ public final class History {
         txns.forEach(recent::add);
         draft.close();
         tree = reloaded;
+        lastWrite.reset(tree, txns);
         recentChanges.reset(tree.zxid());
         lastLogged = reloaded.zxid();
         durable = lastLogged;

@@ -1,14 +1,16 @@
 package io.quorate.replica.state;
 
-import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.Fork;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Recovered;
+import io.quorate.replica.Rejoin;
 import io.quorate.replica.Settings;
+import io.quorate.tree.NewestChange;
 import io.quorate.zab.quorum.Configurations;
+import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,9 @@ public final class OwnFork {
 
     private Fork record;
     private Fork saved;
+
+    /// Stays on disk until the damaged files are set aside.
+    private Fork damaged;
 
     public OwnFork(
             Settings settings,
@@ -40,6 +45,30 @@ public final class OwnFork {
         boolean hasHistory = history.currentEpoch() > 0 || history.lastLogged().isAfter(Zxid.ZERO);
         saved = isEnabled() ? recovered.fork() : Fork.NONE;
         record = hasHistory && history.currentEpoch() >= saved.firstEpoch() ? saved : Fork.NONE;
+        boolean isDamaged = recovered.rejoin() == Rejoin.DAMAGED;
+        damaged = isDamaged && saved.open() && saved.written() ? saved : Fork.NONE;
+        if (isOpen() && !record.written() && wasWrittenByOtherSoftware(recovered)) {
+            record = record.withWritten(true);
+        }
+    }
+
+    /// ZooKeeper stays in the fork's epoch if it runs standalone, or if its ensemble has reached the same number.
+    private boolean wasWrittenByOtherSoftware(Recovered recovered) {
+        Zxid base = record.baseZxid();
+        return record.hasBase()
+                && recovered.mayVote()
+                && history.acceptedEpoch() <= record.lastEpoch()
+                && history.lastLogged().isAfter(base)
+                && (recovered.recent().stream()
+                                .anyMatch(logged -> logged.zxid().isAfter(base) && LastWrite.isWrite(logged.txn()))
+                        || NewestChange.ofDataIn(history.tree()).isAfter(base));
+    }
+
+    /// Forgets the record of damaged files that had writes of their own, and returns it.
+    public Fork takeDamaged() {
+        Fork taken = damaged;
+        damaged = Fork.NONE;
+        return taken;
     }
 
     private boolean isEnabled() {
@@ -63,6 +92,20 @@ public final class OwnFork {
         return record.at(history.currentEpoch());
     }
 
+    /// With the last write that this server has acknowledged alone.
+    public Fork reported() {
+        EnsembleConfig newest = membership.configurations().newest();
+        if (!isOpen() || !record.written() || newest.members().size() == 1) {
+            return current();
+        }
+        // Writes after a reconfiguration that adds voters have needed these voters.
+        Zxid change = new Zxid(newest.version());
+        boolean hasGrown = change.epoch() == record.lastEpoch()
+                && !change.isEpochStart()
+                && !newest.isQuorum(List.of(settings.self()));
+        return record.withLastWrite(hasGrown ? Zxid.min(change, history.lastWrite()) : history.lastWrite());
+    }
+
     public boolean isOpen() {
         return record.open()
                 && history.currentEpoch() >= record.firstEpoch()
@@ -79,33 +122,32 @@ public final class OwnFork {
         Configurations configurations = membership.configurations();
         List<ServerId> self = List.of(settings.self());
         if (isOpen() && configurations.isQuorum(self)) {
-            set(record.continuedIn(epoch));
-        } else if (configurations.voterIds().equals(self) && !hasAgreedMembers()) {
-            long identity = new SplittableRandom(settings.seed() + clock.wallMillis()).nextLong();
-            set(Fork.begin(Fork.Kind.ALONE, epoch, identity).withBase(history.currentEpoch(), history.lastLogged()));
+            // The leader that gave this server the name may still run.
+            boolean wasLearner = record.kind() != Fork.Kind.RESTORE && !record.hasBase() && !record.written();
+            set((wasLearner && settings.standalone() ? record.renamed(newIdentity()) : record).continuedIn(epoch));
+        } else if (configurations.voterIds().equals(self)
+                || (history.currentEpoch() > 0 && hasOnlyWeight(configurations))) {
+            set(Fork.begin(Fork.Kind.ALONE, epoch, newIdentity())
+                    .withBase(history.currentEpoch(), history.lastLogged()));
         }
     }
 
-    /// Whether a reconfiguration in this history has set the members. The former voters have then agreed to them.
-    private boolean hasAgreedMembers() {
-        Zxid version = new Zxid(membership.config().version());
-        return !settings.standalone()
-                && version.epoch() > 0
-                && !version.isEpochStart()
-                && version.isAtMost(history.lastLogged());
+    private boolean hasOnlyWeight(Configurations configurations) {
+        return configurations.isQuorum(List.of(settings.self()))
+                && configurations.voterIds().stream()
+                                .filter(configurations.current()::mayLead)
+                                .count()
+                        == 1;
+    }
+
+    private long newIdentity() {
+        return new SplittableRandom(settings.seed() + clock.wallMillis()).nextLong();
     }
 
     public void beforeProposing(Txn txn) {
-        if (!record.written() && isOpen() && isWrite(txn)) {
+        if (!record.written() && isOpen() && LastWrite.isWrite(txn)) {
             set(record.withWritten(true));
         }
-    }
-
-    /// Sessions, and the server's own deletions, happen without any application.
-    private static boolean isWrite(Txn txn) {
-        return txn instanceof Txn.Multi multi
-                ? multi.txns().stream().anyMatch(OwnFork::isWrite)
-                : txn instanceof Txn.ZnodeTxn && !(txn instanceof Txn.Check) && txn.type() != OpCode.DELETE_CONTAINER;
     }
 
     /// An operator's snapshot can move a standalone server to the snapshot's epoch.
@@ -122,7 +164,7 @@ public final class OwnFork {
 
     /// Persists the record if it has changed.
     public void save() {
-        if (!record.equals(saved)) {
+        if (!record.equals(saved) && damaged.name() == 0) {
             saved = record;
             outbox.emit(new Effect.SaveFork(record));
         }

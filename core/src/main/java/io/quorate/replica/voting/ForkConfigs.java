@@ -3,17 +3,24 @@ package io.quorate.replica.voting;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.Fork;
+import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.OwnFork;
 import io.quorate.replica.state.PeerReports;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Keeps the configurations of a fork from spreading. Their versions have the fork's epochs, so they would replace
 /// the ensemble's configuration.
 public record ForkConfigs(
-        OwnFork fork, ForkElection forks, History history, Membership membership, PeerReports reports) {
+        OwnFork fork,
+        ForkElection forks,
+        History history,
+        Membership membership,
+        PeerReports reports,
+        Supplier<Zxid> committed) {
 
     /// Whether this server sends its configuration without a version.
     public boolean hidesVersion() {
@@ -34,7 +41,16 @@ public record ForkConfigs(
             return true;
         }
         EnsembleConfig config = membership.tryParse(notification.config());
-        return history.currentEpoch() == 0 || config == null || !isMadeBy(theirs, config);
+        return history.currentEpoch() == 0 || config == null || !isMadeBy(theirs, config) || hasMissed(theirs, config);
+    }
+
+    /// Whether `config` is from a reconfiguration that continues this server's history. An ensemble may have shrunk
+    /// to one voter while this server was down.
+    private boolean hasMissed(Fork theirs, EnsembleConfig config) {
+        return !new Zxid(config.version()).isEpochStart()
+                && theirs.kind() == Fork.Kind.ALONE
+                && history.currentEpoch() <= theirs.baseEpoch()
+                && committed.get().isAtMost(theirs.baseZxid());
     }
 
     private static boolean isMadeBy(Fork fork, EnsembleConfig config) {
@@ -45,6 +61,13 @@ public record ForkConfigs(
     void onLeavingFork() {
         if (isMadeBy(fork.current(), membership.configurations().newest())) {
             membership.forgetVersion();
+        }
+    }
+
+    /// The weights of an orphaned configuration could keep this server from following any leader.
+    public void onNotification(ElectionNotification notification) {
+        if (notification.state() == ServerState.LEADING) {
+            onLeadersConfig(notification.config());
         }
     }
 

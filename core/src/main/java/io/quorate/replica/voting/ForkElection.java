@@ -23,9 +23,6 @@ import io.quorate.replica.voting.VotingState.Voting;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Decides how a server votes while it is an open {@link Fork}, or while another voter is an open recovery.
@@ -39,7 +36,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Notifications may be outdated, so a fork that leads checks each learner of its first quorum again.
 public final class ForkElection {
-    private record Peer(Answer answer, ServerState state, ServerId leader) {}
 
     private final ServerId self;
     private final boolean isInitialized;
@@ -52,8 +48,7 @@ public final class ForkElection {
     private final PeerReports reports;
     private final Oracle oracle;
 
-    /// The other members that are connected.
-    private final Map<ServerId, Peer> peers = new TreeMap<>();
+    private final ForkPeers peers;
 
     /// The winner of a roll call, which may be this server; null once the winner has left or has lost its history.
     private @Nullable Answer chosen;
@@ -72,6 +67,7 @@ public final class ForkElection {
             History history,
             Membership membership,
             PeerReports reports,
+            ForkPeers peers,
             Oracle oracle) {
         this.self = self;
         isInitialized = recovered.declaredNew();
@@ -83,49 +79,39 @@ public final class ForkElection {
         this.membership = membership;
         this.reports = reports;
         this.oracle = oracle;
+        this.peers = peers;
     }
 
     // ---- the other servers
 
     void onNotification(ServerId from, ElectionNotification notification) {
-        ServerId leader = notification.vote().leader();
-        HistorySummary theirs = lineage.summaryOf(from);
-        Peer before = peers.remove(from);
-        Peer candidate = peers.get(leader);
-        // ZooKeeper shows its history only in its vote, and a vote for a fork shows the fork's history.
-        boolean isEcho = notification.report().history() == null
-                && (leader.equals(self)
-                        || (candidate != null && candidate.answer().fork().open()));
-        if (isEcho && before != null) {
-            peers.put(from, new Peer(before.answer(), notification.state(), leader));
-        } else if (theirs != null) {
-            peers.put(from, new Peer(new Answer(from, theirs, notification.report()), notification.state(), leader));
-        }
+        peers.onNotification(from, notification);
         onPeersChanged();
     }
 
     public void onPeerLost(ServerId peer) {
-        peers.remove(peer);
+        peers.onLost(peer);
         onPeersChanged();
     }
 
-    boolean isConnected(ServerId peer) {
-        return peers.containsKey(peer);
-    }
-
     private void onPeersChanged() {
-        peers.keySet().removeIf(server -> membership.configurations().member(server) == null);
+        peers.forgetFormerMembers();
         Answer winner = chosen;
         if (winner != null && !isChosen()) {
-            Peer now = peers.get(winner.voter());
-            chosen = now == null || winner.history().isBeyond(now.answer().history()) ? null : winner;
+            Answer now = peers.answerOf(winner.voter());
+            chosen = now == null || winner.history().isBeyond(now.history()) ? null : winner;
         }
-        waitingPeers = peers.values().stream()
-                .filter(peer -> peer.state() == ServerState.LOOKING)
-                .map(Peer::answer)
-                .filter(other -> other.hasOwnWrites() && !other.fork().isSharedBy(fork.current()))
-                .map(Answer::voter)
-                .toList();
+        waitingPeers =
+                peers.members(this::staysApart).stream().map(Answer::voter).toList();
+    }
+
+    private boolean staysApart(ForkPeers.Peer peer) {
+        Answer other = peer.answer();
+        boolean leadsAnother = peer.state() == ServerState.LEADING
+                && other.fork().name() != fork.current().name();
+        return other.hasOwnWrites()
+                && (peer.state() == ServerState.LOOKING || leadsAnother)
+                && !new ForkRules(other).areWritesOn(own());
     }
 
     /// The members that have writes of their own, and therefore do not join this server's leader.
@@ -133,16 +119,12 @@ public final class ForkElection {
         return waitingPeers;
     }
 
-    private List<Answer> voters(Predicate<Peer> filter) {
-        return peers.values().stream()
-                .filter(filter)
-                .map(Peer::answer)
-                .filter(other -> membership.configurations().isVoter(other.voter()))
-                .toList();
-    }
-
     private Answer own() {
-        return new Answer(self, lineage.summary(), PeerReport.NONE.withFork(fork.current()));
+        HistorySummary summary = lineage.summary();
+        return new Answer(
+                self,
+                summary,
+                PeerReport.NONE.with(false, lineage.epochs(), summary).withFork(fork.reported()));
     }
 
     private ForkRules rules() {
@@ -153,7 +135,9 @@ public final class ForkElection {
 
     /// Derives this server's vote from the last notifications.
     void review() {
-        isOutvoted = fork.isOpen() && !isQuorumAlone() && hasRivalQuorum(rules());
+        isOutvoted = fork.isOpen()
+                && !isQuorumAlone()
+                && (hasRivalQuorum(rules()) || (hidesRecovery() && recoveredLeader() != null));
         Fork recovery = electableRecovery();
         if (recovery != null && !isOutvoted) {
             right.limitTo(new Supporting(right.state().reason(), recovery.firstEpoch(), Zxid.ZERO, List.of()));
@@ -167,8 +151,8 @@ public final class ForkElection {
     }
 
     private boolean hasRivalQuorum(ForkRules rules) {
-        return voters(peer -> peer.state() == ServerState.LEADING && !rules.isSharedBy(peer.answer())).stream()
-                .map(leader -> voters(peer ->
+        return peers.voters(peer -> peer.state() == ServerState.LEADING && !rules.isSharedBy(peer.answer())).stream()
+                .map(leader -> peers.voters(peer ->
                         peer.state() != ServerState.LOOKING && peer.leader().equals(leader.voter())))
                 .anyMatch(side -> oracle.applies()
                         || membership
@@ -179,7 +163,7 @@ public final class ForkElection {
 
     private @Nullable VotingState limitOfFork(ForkRules rules) {
         Fork own = fork.current();
-        List<Answer> others = voters(peer -> !rules.isSharedBy(peer.answer()));
+        List<Answer> others = peers.voters(peer -> !rules.isSharedBy(peer.answer()));
         isBaseRefuted |=
                 !isInitialized && !own.isOpenRecovery() && others.stream().anyMatch(rules::isBaseRefutedBy);
         hasReportedRecovery |= others.stream().anyMatch(other -> other.report().recoveredEpoch() == own.firstEpoch());
@@ -191,8 +175,10 @@ public final class ForkElection {
             return new Abstaining(Rejoin.NONE);
         }
         // The oracle decides whether this server may lead without the other voter.
-        boolean asksOracle = oracle.applies() && voters(peer -> true).isEmpty();
-        if (asksOracle || isOrdinary(rules) || isChosen() || hasElectors(rules, others)) {
+        boolean asksOracle = oracle.applies() && peers.voters(peer -> true).isEmpty();
+        Answer further =
+                others.stream().filter(rules::isContinuedOn).max(RollCall.ORDER).orElse(null);
+        if (asksOracle || isOrdinary(rules) || isChosen() || (further == null && hasElectors(rules, others))) {
             // Rejoining servers of earlier releases vote only for a recovery that they have obeyed.
             hasReportedRecovery |= others.stream()
                     .anyMatch(other ->
@@ -205,6 +191,10 @@ public final class ForkElection {
                     chosen.history().epoch(),
                     chosen.history().last(),
                     membership.configurations().voterIds());
+        }
+        if (further != null && !isBaseRefuted) {
+            return new Supporting(
+                    Rejoin.NONE, further.history().epoch(), further.history().last(), List.of());
         }
         boolean votesAsBase = own.kind() == Fork.Kind.ALONE
                 && own.hasBase()
@@ -221,14 +211,14 @@ public final class ForkElection {
         return isQuorumAlone()
                 || !membership.config().mayLead(self)
                 || (fork.current().isOpenRecovery() && !hidesRecovery())
-                || !voters(peer -> rules.isEndedOn(peer.answer())).isEmpty();
+                || !peers.voters(peer -> rules.isEndedOn(peer.answer())).isEmpty();
     }
 
     private boolean hasElectors(ForkRules rules, List<Answer> others) {
         List<ServerId> side = new ArrayList<>(List.of(self));
-        voters(peer -> rules.isSharedBy(peer.answer())).forEach(other -> side.add(other.voter()));
+        peers.voters(peer -> rules.covers(peer.answer())).forEach(other -> side.add(other.voter()));
         if (countsOtherServers() && others.stream().noneMatch(rules::defersTo)) {
-            voters(peer -> !side.contains(peer.answer().voter())
+            peers.voters(peer -> !side.contains(peer.answer().voter())
                             && (peer.state() == ServerState.LOOKING || side.contains(peer.leader()))
                             && rules.mayBeElectedBy(peer.answer()))
                     .forEach(other -> side.add(other.voter()));
@@ -267,26 +257,43 @@ public final class ForkElection {
         return fork.isOpen()
                 && fork.current().written()
                 && !(right.state() instanceof Supporting)
-                && !right.isRejoining();
+                && !right.isRejoining()
+                && peers.voters(peer -> peer.state() == ServerState.LEADING).stream()
+                        .noneMatch(rules()::areWritesOn);
     }
 
     /// Whether `member` has this server's open fork, by its last notification.
     boolean isSharedBy(@Nullable ServerId member) {
-        Peer peer = member == null ? null : peers.get(member);
-        return peer != null && rules().isSharedBy(peer.answer());
+        Answer other = peers.answerOf(member);
+        return other != null && rules().isSharedBy(other);
+    }
+
+    /// Whether `member` has the name of this server's open fork, but other writes.
+    boolean differsOn(@Nullable ServerId member) {
+        Answer other = peers.answerOf(member);
+        return other != null
+                && other.fork().name() == fork.current().name()
+                && !isSharedBy(member)
+                && fork.current().isSharedBy(other.fork());
+    }
+
+    /// Whether `member` has all that this server has acknowledged alone.
+    boolean areWritesOn(@Nullable ServerId member) {
+        Answer other = peers.answerOf(member);
+        return other != null && rules().areWritesOn(other);
     }
 
     /// Whether a notification would draw this fork to a leader without it.
-    boolean ignores(ElectionNotification notification) {
+    boolean ignores(ServerId from, ElectionNotification notification) {
         Vote vote = notification.vote();
         if (!fork.isOpen() || vote.leader().equals(self) || isSharedBy(vote.leader())) {
             return false;
         }
         return notification.state() == ServerState.LOOKING
                 ? right.state() instanceof Voting
-                        && peers.containsKey(vote.leader())
+                        && peers.answerOf(vote.leader()) != null
                         && vote.peerEpoch() >= history.currentEpoch()
-                : guardsWrites();
+                : guardsWrites() && !areWritesOn(from);
     }
 
     // ---- as the leader
@@ -301,8 +308,8 @@ public final class ForkElection {
 
     /// The same for ZooKeeper, whose FOLLOWERINFO does not show its history.
     public boolean rejects(ServerId learner, PeerMessage.AckEpoch ack) {
-        Peer peer = peers.get(learner);
-        return (peer == null || peer.answer().report().history() == null)
+        Answer known = peers.answerOf(learner);
+        return (known == null || known.report().history() == null)
                 && ack.currentEpoch().isPresent()
                 && rejects(new Answer(
                         learner,
@@ -316,7 +323,7 @@ public final class ForkElection {
         }
         ForkRules rules = rules();
         return !isOrdinary(rules)
-                && !rules.isSharedBy(learner)
+                && !rules.covers(learner)
                 && (isChosen() ? isBetter(learner, rules) : !(countsOtherServers() && rules.mayBeElectedBy(learner)));
     }
 
@@ -346,17 +353,47 @@ public final class ForkElection {
     /// server saves nothing of a recovery until that has a quorum.
     @Nullable
     Fork electableRecovery() {
-        return voters(peer -> peer.answer().fork().isOpenRecovery()
+        return peers
+                .voters(peer -> peer.answer().fork().isOpenRecovery()
                         && peer.answer().history().votes())
                 .stream()
                 .filter(other ->
                         other.fork().firstEpoch() > Math.max(reports.recoveredEpoch(), history.acceptedEpoch()))
-                .filter(other -> right.isRejoining()
-                        || fork.isOpen()
-                        || !lineage.summary().written()
-                        || history.currentEpoch() <= other.fork().baseEpoch())
+                .filter(this::mayElect)
                 .map(Answer::fork)
                 .max(Comparator.comparingLong(Fork::firstEpoch))
+                .orElse(null);
+    }
+
+    private boolean mayElect(Answer recovered) {
+        if (right.isRejoining() || !fork.isOpen()) {
+            return right.isRejoining()
+                    || !lineage.summary().written()
+                    || history.currentEpoch() <= recovered.fork().baseEpoch();
+        }
+        if (fork.current().kind() != Fork.Kind.RESTORE) {
+            return !(fork.current().isOpenRecovery() && isQuorumAlone());
+        }
+        // The operator may have given up the recovery, and restored a majority instead.
+        List<ServerId> mayBeRestored =
+                new ArrayList<>(membership.configurations().voterIds());
+        peers.voters(peer -> !isSharedBy(peer.answer().voter())).forEach(other -> mayBeRestored.remove(other.voter()));
+        return peers.hasForkedSinceStart(recovered)
+                || !membership.configurations().isQuorum(mayBeRestored);
+    }
+
+    /// A voter that leads alone since its recovery; null if there is none.
+    @Nullable
+    ServerId recoveredLeader() {
+        return peers
+                .voters(peer -> peer.state() == ServerState.LEADING
+                        && peer.answer().fork().isOpenRecovery())
+                .stream()
+                .filter(other -> other.report().recoveredEpoch() > 0
+                        && other.fork().lastEpoch() > other.fork().firstEpoch())
+                .filter(other -> other.fork().name() != fork.current().name())
+                .map(Answer::voter)
+                .findFirst()
                 .orElse(null);
     }
 

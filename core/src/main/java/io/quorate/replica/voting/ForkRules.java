@@ -7,6 +7,7 @@ import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.Progress;
 import io.quorate.replica.voting.RollCall.Answer;
 import java.util.Comparator;
+import java.util.List;
 
 /// How an open fork relates to another voter. The fork itself applies these rules, because ZooKeeper and earlier
 /// releases adopt any vote with a higher epoch.
@@ -19,26 +20,78 @@ record ForkRules(Answer own) {
         return own.fork();
     }
 
-    /// Whether `other` has this fork too. ZooKeeper and earlier releases show that only by their zxids. A
-    /// restore has an epoch far above the others, and a standalone ZooKeeper has epoch 0, so neither can
-    /// overrule such a server.
+    /// Whether `other` has this fork too, and an ordinary election between the two would lose no write.
+    ///
+    /// ZooKeeper and earlier releases show a fork only by their epochs. A restore has an epoch far above the
+    /// others, and a standalone ZooKeeper has epoch 0, so neither can overrule such a server.
     boolean isSharedBy(Answer other) {
-        Fork theirs = other.report().fork();
-        if (theirs != null) {
-            return fork().isSharedBy(theirs);
+        HistorySummary theirs = other.history();
+        if (other.report().fork() == null && (fork().kind() != Fork.Kind.ALONE || fork().lastEpoch() == 0)) {
+            return theirs.epoch() >= fork().lastEpoch() && theirs.last().isAfter(Zxid.ZERO);
         }
-        HistorySummary history = other.history();
-        boolean isCopy = fork().written() && history.last().equals(own.history().last());
-        return history.epoch() >= fork().lastEpoch()
-                && history.last().isAfter(Zxid.ZERO)
-                && (fork().kind() != Fork.Kind.ALONE || fork().lastEpoch() == 0 || isCopy);
+        return (fork().isSharedBy(other.fork()) || isUnusedCopyOn(other))
+                && (own.history().isBeyond(theirs) || areWritesOn(other))
+                && (theirs.isBeyond(own.history()) || !other.hasOwnWrites() || new ForkRules(other).areWritesOn(own));
+    }
+
+    /// Whether `other` has this fork's txns without its name, as when only snapshots and logs were copied. Only a
+    /// fork that has created the oldest znode itself can tell that by the tree.
+    private boolean isCopiedTo(Answer other) {
+        long oldest = own.history().origin().oldestMillis();
+        boolean hasOwnZnode = fork().firstEpoch() <= 1
+                && hasEmptyBase()
+                && oldest != Long.MAX_VALUE
+                && oldest == other.history().origin().oldestMillis();
+        return other.fork().name() == 0
+                && other.report().history() != null
+                && (hasOwnZnode
+                        || own.epochs().stream()
+                                .anyMatch(start -> start.epoch() >= fork().firstEpoch()
+                                        && other.epochs().contains(start)));
+    }
+
+    private boolean isUnusedCopyOn(Answer other) {
+        HistorySummary theirs = other.history();
+        return isCopiedTo(other)
+                && own.epochs().containsAll(other.epochs())
+                && !theirs.isBeyond(own.history())
+                && own.epochs().stream().noneMatch(start -> start.excludes(theirs.last(), List.of()));
+    }
+
+    /// Whether `other` has this fork up to its last write. Copies of a fork share its name, but can differ.
+    boolean areWritesOn(Answer other) {
+        Zxid write = fork().lastWrite();
+        boolean isRelated = other.fork().name() == fork().name()
+                ? other.fork().lastEpoch() >= write.epoch()
+                : isCopiedTo(other) && hasRecordsSince(write, other);
+        return isRelated
+                && write.isAtMost(other.history().last())
+                && other.epochs().stream().noneMatch(start -> start.excludes(write, own.epochs()));
+    }
+
+    /// A server keeps the records of only its latest epochs.
+    private static boolean hasRecordsSince(Zxid write, Answer other) {
+        Zxid first = other.epochs().isEmpty()
+                ? other.history().last()
+                : other.epochs().getFirst().after();
+        return first.epoch() <= write.epoch();
+    }
+
+    /// Whether `other` is a copy of this fork with further writes, which an ordinary election could lose.
+    boolean isContinuedOn(Answer other) {
+        return other.hasOwnWrites() && areWritesOn(other) && !isSharedBy(other);
+    }
+
+    /// Whether `other` may elect this fork without regard to its base.
+    boolean covers(Answer other) {
+        return isSharedBy(other) || (other.fork().open() && new ForkRules(other).isContinuedOn(own));
     }
 
     /// Whether a quorum has continued this fork on `other`.
     boolean isEndedOn(Answer other) {
         return isSharedBy(other)
                 && !other.fork().open()
-                && (other.report().fork() != null || other.history().epoch() > fork().lastEpoch());
+                && (other.fork().name() != 0 || other.history().epoch() > fork().lastEpoch());
     }
 
     /// Whether `other` loses nothing by electing this fork, or only what a recovery has given up.

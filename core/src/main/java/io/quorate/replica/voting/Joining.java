@@ -14,7 +14,6 @@ import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.OwnFork;
 import io.quorate.replica.state.PeerReports;
 import io.quorate.replica.voting.VotingState.Abstaining;
-import io.quorate.tree.NewestChange;
 import io.quorate.zab.election.Election;
 
 /// What a server saves while it takes a leader's history. The package's description has the order of the steps.
@@ -84,9 +83,9 @@ public final class Joining {
 
     private boolean hasOwnFork(PeerMessage.LeaderInfo leader) {
         Fork theirs = leader.fork();
-        return theirs == null
+        return theirs == null || theirs.name() == 0
                 ? forks.isSharedBy(election.leader())
-                : fork.current().isSharedBy(theirs);
+                : fork.current().isSharedBy(theirs) && !forks.differsOn(election.leader());
     }
 
     /// Whether this server joins as if it were empty. Its epochs would make the leader step down.
@@ -110,6 +109,14 @@ public final class Joining {
         }
         Rejoin reason = right.state().reason();
         if (reason == Rejoin.DAMAGED) {
+            Fork damaged = fork.takeDamaged();
+            if (damaged.name() != 0
+                    && leaderReportsForks
+                    && damaged.name() != nextFork.name()
+                    && marks.epochs().stream().allMatch(start -> start.epoch() <= damaged.lastEpoch())) {
+                outbox.emit(new Effect.KeepLostWrites(lineage.summary().last(), Zxid.UNKNOWN));
+                rollbacks.forgetOwnHistory();
+            }
             abandonHistory(Zxid.UNKNOWN);
             right.onSetAside();
         }
@@ -200,7 +207,7 @@ public final class Joining {
 
     private void abandonFork(HistorySummary own, Zxid snapshot) {
         Fork left = fork.current();
-        if (left.written() || (left.hasBase() && own.written() && isLeaderForeign())) {
+        if (losesWrites(left, own)) {
             outbox.emit(new Effect.KeepLostWrites(own.last(), snapshot));
         }
         outbox.warn(
@@ -211,16 +218,37 @@ public final class Joining {
                             case RECOVERY ->
                                 "The recovery of this server is discarded, as the ensemble has continued without it";
                         }
-                        + ". It keeps its files as replaced-*, and takes the leader's history. Restart any client that has used it alone");
+                        + ". It keeps any znodes in the files replaced-*, and takes the leader's history. Restart any client that has used it alone");
         // After a crash, the files may be neither the fork's nor the leader's.
-        Fork renamed = Fork.begin(Fork.Kind.ALONE, left.firstEpoch(), left.name() + self.value())
-                .continuedIn(left.lastEpoch());
+        Fork renamed = left.renamed(left.name() + self.value());
         boolean keepsBase = left.kind() == Fork.Kind.ALONE && left.hasBase() && !isSuperseded();
         fork.set(keepsBase ? renamed.withBase(left.baseEpoch(), left.baseZxid()) : renamed);
         forgetHistory(own);
     }
 
+    /// The znodes of an unused restore are still in its backup.
+    private boolean losesWrites(Fork left, HistorySummary own) {
+        if (left.written()) {
+            return !forks.areWritesOn(election.leader());
+        }
+        boolean isBaseGivenUp = nextFork.kind() == Fork.Kind.RECOVERY
+                && left.baseEpoch() < nextFork.firstEpoch()
+                && Zxid.min(history.lastWrite(), left.baseZxid()).isAfter(nextFork.baseZxid());
+        return isBaseGivenUp
+                || (left.kind() != Fork.Kind.RESTORE
+                        && own.written()
+                        && (lineage.hasOtherIdThanLeader() || isLeaderForeign()));
+    }
+
     private void abandonSharedHistory(HistorySummary own, Zxid snapshot) {
+        ServerId leader = election.leader();
+        if (fork.isOpen()
+                && leader != null
+                && history.lastWrite().isAtMost(snapshot)
+                && !marks.isMissingOn(leader, history.lastWrite())) {
+            // The copies of this fork differ only in their sessions.
+            rollbacks.forgetOwnHistory();
+        }
         if (isUnproven && !isLeaderForeign() && hasWritesThatForkLacks()) {
             rollbacks.forgetOwnHistory();
             outbox.emit(new Effect.KeepLostWrites(own.last(), snapshot));
@@ -245,7 +273,7 @@ public final class Joining {
     private boolean hasWritesThatForkLacks() {
         Fork own = fork.current();
         if (nextFork.kind() == Fork.Kind.RECOVERY && history.currentEpoch() < nextFork.firstEpoch()) {
-            return NewestChange.in(history.tree()).isAfter(nextFork.baseZxid());
+            return history.lastWrite().isAfter(nextFork.baseZxid());
         }
         return own.written()
                 && own.name() != nextFork.name()
@@ -265,6 +293,10 @@ public final class Joining {
     /// @param config the leader's configuration
     public void onNewLeader(String config) {
         configs.onLeadersConfig(config);
+        if (isUnproven && leaderReportsForks) {
+            // With another id, this server would replace its files again at each election.
+            lineage.adoptLeadersId();
+        }
         fork.set(nextFork);
     }
 

@@ -8,6 +8,7 @@ import io.quorate.protocol.peer.Fork;
 import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.HistorySummary.Origin;
 import io.quorate.protocol.peer.PeerReport;
+import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 import io.quorate.replica.Recovered;
@@ -20,6 +21,7 @@ import io.quorate.replica.state.PeerReports;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
+import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -136,6 +138,10 @@ public final class Lineage {
                 reports.recoveredEpoch() == 0 && fork.current().kind() == Fork.Kind.ALONE && (isYoung || !isWritten));
     }
 
+    Progress epochs() {
+        return new Progress(Map.of(), marks.epochs());
+    }
+
     boolean hasTxns() {
         return history.lastLogged().isAfter(Zxid.ZERO);
     }
@@ -170,6 +176,21 @@ public final class Lineage {
 
     void setLeadersId(long id) {
         leadersId = id;
+    }
+
+    boolean hasOtherIdThanLeader() {
+        return leadersId != 0 && reports.historyId() != 0 && leadersId != reports.historyId();
+    }
+
+    void adoptLeadersId() {
+        reports.setHistoryId(leadersId);
+    }
+
+    /// Whether `member` has this server as a voter, by its last notification.
+    boolean isVoterFor(ServerId member) {
+        ElectionNotification last = notifications.get(member);
+        EnsembleConfig theirs = last == null ? null : membership.tryParse(last.config());
+        return theirs == null || theirs.isVoter(self);
     }
 
     /// This server takes the history of `leader`, and has none of its own.
@@ -260,11 +281,11 @@ public final class Lineage {
     /// because one of those may have a better history.
     ///
     /// @param isGone does not apply to a damaged voter, which exits while it waits
-    RollCall rollCall(HistorySummary own, PeerReport ownReport, Predicate<ServerId> isGone) {
+    RollCall rollCall(HistorySummary own, PeerReport ownReport, ForkPeers peers, Predicate<ServerId> isGone) {
         List<RollCall.Answer> answers = new ArrayList<>();
         for (ServerId voter : membership.configurations().voterIds()) {
             ElectionNotification last = notifications.get(voter);
-            HistorySummary theirs = summaryOf(voter);
+            HistorySummary theirs = peers.historyOf(voter);
             if (voter.equals(self)) {
                 answers.add(new RollCall.Answer(self, own, ownReport));
             } else if (last != null

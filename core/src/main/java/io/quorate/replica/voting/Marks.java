@@ -264,18 +264,18 @@ final class Marks {
         return committed.isEpochStart() ? Zxid.ZERO : committed;
     }
 
-    /// Whether the history of `member` lacks {@link #committed}: a later epoch began without that txn, or the txn's
-    /// epoch was established a second time.
+    /// Whether the history of `member` lacks {@link #committed}.
     boolean isCommittedMissingOn(ServerId member) {
-        Zxid committed = committed();
-        for (EpochStart theirs : reportedEpochs.getOrDefault(member, List.of())) {
-            boolean skips = committed.isAfter(theirs.after()) && committed.epoch() < theirs.epoch();
-            boolean repeats = committed.epoch() == theirs.epoch()
-                    && epochs.stream().anyMatch(own -> own.epoch() == theirs.epoch() && !own.equals(theirs));
-            if (committed.isAfter(Zxid.ZERO) && (skips || repeats)) {
-                return true;
-            }
-        }
-        return false;
+        return isMissingOn(member, committed());
+    }
+
+    boolean isMissingOn(ServerId member, Zxid txn) {
+        return txn.isAfter(Zxid.ZERO)
+                && reportedEpochs.getOrDefault(member, List.of()).stream()
+                        .anyMatch(theirs -> theirs.excludes(txn, epochs));
+    }
+
+    List<EpochStart> epochs() {
+        return epochs;
     }
 }

@@ -5,6 +5,7 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.Fork;
 import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.PeerReport;
+import io.quorate.protocol.peer.Progress;
 import io.quorate.replica.Impasse;
 import io.quorate.replica.Impasse.Cause;
 import io.quorate.zab.quorum.Configurations;
@@ -26,6 +27,7 @@ final class RollCall {
             .thenComparingLong(answer -> answer.shared().epoch())
             .thenComparing(answer -> answer.shared().last())
             .thenComparing(Answer::hasOwnWrites)
+            .thenComparing(answer -> answer.fork().lastWrite())
             .thenComparing(answer -> !answer.history().damaged())
             .thenComparing(answer -> !answer.fork().open())
             .thenComparingLong(answer -> answer.history().epoch())
@@ -38,6 +40,11 @@ final class RollCall {
 
         HistorySummary shared() {
             return fork().sharedPartOf(history);
+        }
+
+        List<Progress.EpochStart> epochs() {
+            Progress progress = report.progress();
+            return progress == null ? List.of() : progress.epochs();
         }
 
         boolean hasOwnWrites() {
@@ -56,7 +63,7 @@ final class RollCall {
 
         /// Whether the operator must choose between this history and the better one.
         private boolean conflictsWith(Answer better) {
-            return (hasOwnWrites() && !sharesFork(better))
+            return (hasOwnWrites() && !sharesFork(better) && !new ForkRules(this).areWritesOn(better))
                     || (hasAcknowledgedWrites() && history.isForeignTo(better.history));
         }
 
@@ -125,6 +132,9 @@ final class RollCall {
                         .thenComparing(answer -> answer.history().written())
                         .thenComparing(this::mayLead)
                         .thenComparing(ORDER)
+                        // Of equal forks, each must choose the one that `ForkRules` ranks highest.
+                        .thenComparingLong(
+                                answer -> answer.fork().open() ? answer.voter().value() : 0)
                         .thenComparingLong(answer -> answer.history().origin().historyId()));
     }
 

@@ -27,6 +27,7 @@ import io.quorate.zab.election.Election;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Exchanges reports with the other servers, and derives this server's {@link VotingState} from them.
@@ -34,11 +35,15 @@ import org.jspecify.annotations.Nullable;
 /// A vote counts only if the server is also a voter of the active or the proposed configuration, so never that of an
 /// observer. `Eligibility` and `VoteOrder` decide who can be elected.
 public final class Standing {
+    /// Voters tell an observer only what it asks, and its advice must not outlast their wait.
+    private static final long OBSERVER_ASKS_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private final ServerId self;
     private final History history;
     private final Membership membership;
     private final PeerReports reports;
     private final OwnFork fork;
+    private final ForkPeers peers;
     private final ForkElection forks;
     private final ForkConfigs configs;
     private final VotingRight right;
@@ -91,8 +96,9 @@ public final class Standing {
         if (fork.isOpen()) {
             membership.forgetRecoveredTree();
         }
-        forks = new ForkElection(self, recovered, fork, right, lineage, history, membership, reports, oracle);
-        configs = new ForkConfigs(fork, forks, history, membership, reports);
+        peers = new ForkPeers(self, fork, lineage, membership);
+        forks = new ForkElection(self, recovered, fork, right, lineage, history, membership, reports, peers, oracle);
+        configs = new ForkConfigs(fork, forks, history, membership, reports, marks::committed);
         announcer = new MarkAnnouncer(settings, marks, election, clock, outbox, this::updateSupportAndReport);
         rollbacks = new Rollbacks(settings, marks, history, election, clock, outbox, announcer);
         joining = new Joining(
@@ -187,7 +193,7 @@ public final class Standing {
     /// a fork.
     private void onReportOutsideFork(ServerId from, PeerReport theirs) {
         announcer.onReport(from, withoutMarks(theirs.progress()));
-        if (lineage.isAboutOwnHistory(theirs, true)) {
+        if (lineage.isAboutOwnHistory(theirs, true) && !isRecoveryFromObserver(from, theirs)) {
             reports.onRoster(from, theirs);
             abstainByRoster(from);
         }
@@ -195,7 +201,7 @@ public final class Standing {
 
     private void onReportOfMember(ServerId from, PeerReport theirs, @Nullable HistorySummary theirHistory) {
         boolean isForeign = lineage.isForeign(theirHistory);
-        if (lineage.isAboutOwnHistory(theirs, isForeign)) {
+        if (lineage.isAboutOwnHistory(theirs, isForeign) && !isRecoveryFromObserver(from, theirs)) {
             reports.onRoster(from, theirs);
         }
         abstainByRoster(from);
@@ -207,6 +213,15 @@ public final class Standing {
         if (theirHistory != null && state() instanceof Voting) {
             abstainIfOtherHistoryWins(from, theirs, theirHistory);
         }
+    }
+
+    /// A forgotten observer may know a recovery that a restore of the voters has since replaced.
+    private boolean isRecoveryFromObserver(ServerId from, PeerReport theirs) {
+        return theirs.recoveredEpoch() > history.currentEpoch()
+                && theirs.fork() != null
+                && !theirs.forkOrNone().isOpenRecovery()
+                && !membership.configurations().isVoter(from)
+                && lineage.hasTxns();
     }
 
     private static @Nullable Progress withoutMarks(@Nullable Progress progress) {
@@ -286,7 +301,7 @@ public final class Standing {
                 && (votesWithForeign(sender)
                         || votesWithForeign(
                                 lineage.summaryOf(notification.vote().leader())));
-        return isForeign || (election.isSearching() && forks.ignores(notification));
+        return isForeign || (election.isSearching() && forks.ignores(from, notification));
     }
 
     /// Whether a learner has taken part in the election without knowing that its history is foreign.
@@ -311,9 +326,15 @@ public final class Standing {
         Impasse found = null;
         if (election.isSearching() && history.isIdle() && rollbacks.isEnabled()) {
             forks.review();
-            found = callVoters();
+            ServerId recovered = forks.recoveredLeader();
+            found = recovered == null || lineage.isVoterFor(recovered)
+                    ? callVoters()
+                    : new Impasse(Impasse.Cause.RECOVERED_ALONE, List.of(recovered), recovered, Zxid.ZERO);
         }
         found = found == null ? impasseOfSingleServers() : found;
+        if (found != null && election.isSearching() && membership.isObserver()) {
+            election.resendBy(clock.nowNanos() + OBSERVER_ASKS_NANOS);
+        }
         if (!Objects.equals(found, impasse)) {
             impasse = found;
             outbox.emit(new Effect.ImpasseChanged(found));
@@ -328,7 +349,7 @@ public final class Standing {
         }
         boolean isFork = fork.isOpen() && !right.isRejoining();
         // The answer of a voter that has left since still holds, but the operator cannot use that voter.
-        RollCall call = lineage.rollCall(own, report, voter -> isFork && !forks.isConnected(voter));
+        RollCall call = lineage.rollCall(own, report, peers, voter -> isFork && peers.answerOf(voter) == null);
         if (membership.configurations().isVoter(self) && call.isNeeded() && call.impasse(mayStartEmpty) == null) {
             if (isFork) {
                 forks.onRollCall(call.best());
@@ -336,7 +357,7 @@ public final class Standing {
                 publish();
             }
         }
-        RollCall running = lineage.rollCall(own, report, election::isDisconnected);
+        RollCall running = lineage.rollCall(own, report, peers, election::isDisconnected);
         return running.isAwaited() ? running.impasse(mayStartEmpty) : null;
     }
 
@@ -387,7 +408,7 @@ public final class Standing {
         isUnannounced |= !current.equals(report.with(false, null, null).withFork(null));
         report = rollbacks.isEnabled()
                 ? current.with(state().reason() == Rejoin.OUTDATED, marks.toReport(), lineage.summary())
-                        .withFork(fork.current())
+                        .withFork(fork.reported())
                 : current;
         election.notifier().setReport(report);
         election.notifier().setHidesConfigVersion(configs.hidesVersion());

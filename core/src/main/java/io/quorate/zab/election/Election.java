@@ -264,6 +264,11 @@ public final class Election {
         }
     }
 
+    /// Shortens the backoff of a running election.
+    public void resendBy(long nanos) {
+        resend.dueBy(nanos);
+    }
+
     /// `peer` has disconnected, so its vote is not awaited.
     public void onPeerLost(ServerId peer, long nowNanos) {
         disconnected.add(peer);

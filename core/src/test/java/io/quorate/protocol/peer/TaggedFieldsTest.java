@@ -143,7 +143,8 @@ final class TaggedFieldsTest {
                 SERVER,
                 true,
                 REPORT.with(true, PROGRESS, history)
-                        .withFork(new Fork(-1, Fork.Kind.RECOVERY, 3, 4, 2, Zxid.of(2, 5), true, false, true)),
+                        .withFork(new Fork(
+                                -1, Fork.Kind.RECOVERY, 3, 4, 2, Zxid.of(2, 5), true, false, true, Zxid.of(4, 6))),
                 "version=1");
 
         assertThat(ElectionCodec.write(full)).startsWith(hex(hex(ElectionCodec.write(plain)) + TXN_LIMIT + FLAG));

@@ -24,7 +24,11 @@ public final class ImpasseAdvice {
                         "The newest data is in damaged files. To go on from what can be read, %s", command(impasse));
             case FORKED ->
                 Sentence.of(
-                        "Choose which data to keep. To keep the ensemble's data, stop the waiting servers (%s), move their version-2 aside, and start them. To keep the data of a waiting voter, do that on all other servers.",
+                        "Choose which data to keep. To keep the ensemble's data, stop the waiting servers (%s), move their version-2 aside in dataDir and dataLogDir, and start them with the ensemble's configuration. To keep the data of a waiting voter, do that on all other servers.",
+                        servers);
+            case RECOVERED_ALONE ->
+                Sentence.of(
+                        "Server %s was recovered, and serves as the only voter. To let the other servers join, put its zoo.cfg.before-recovery-EPOCH back as zoo.cfg, and restart it.",
                         servers);
             case WRONG_TREE ->
                 Sentence.of(

@@ -58,7 +58,8 @@ public record ForkFile(ChecksummedFile file) {
                 new Zxid(number(values, "baseZxid")),
                 "true".equals(values.get("hasBase")),
                 "true".equals(values.get("written")),
-                "true".equals(values.get("open")));
+                "true".equals(values.get("open")),
+                Zxid.ZERO);
     }
 
     private static long number(Map<String, String> values, String key) {

@@ -71,6 +71,9 @@ public record StorageWork(
             // Only the logs and snapshots were deleted. No file is left that could hold a write.
             directory.setAside();
         }
+        if (rejoinOf(directory, loaded) == Rejoin.NONE) {
+            StaleRecords.removeFrom(directory, loaded.state());
+        }
         Roster roster = new RosterFile(directory.rosterFile()).read();
         return new Recovered(
                 loaded.state(),

@@ -26,8 +26,8 @@ public final class Serving extends Established {
         context.markSynchronized();
         context.clearSnapshotRequest();
         context.election().adoptEpoch(epoch);
-        if (context.election().vote().zxid().equals(Zxid.ZERO)) {
-            // The birth of the history is final only now.
+        if (context.election().vote().zxid().equals(Zxid.ZERO) || context.fork().isOpen()) {
+            // The birth of the history is final only now. And the observers of a fork may follow another leader.
             context.election().notifier().announceStateToObservers();
         }
         broadcast.start(epoch);

@@ -65,7 +65,7 @@ final class Ledger {
     }
 
     void checkKept() {
-        Set<Integer> erased = missingFrom(_ -> true, _ -> true);
+        Set<Integer> erased = missingFrom(_ -> true);
         if (!erased.isEmpty()) {
             throw Guarantee.I_KEPT.violation("the acknowledged writes %s are in no file", erased);
         }
@@ -73,16 +73,16 @@ final class Ledger {
 
     /// Expects no more of the writes that are in no file of the servers that match.
     void forgiveUnlessOn(Predicate<Integer> servers, String reason) {
-        Set<Integer> missing = missingFrom(servers, _ -> true);
+        Set<Integer> missing = missingFrom(servers);
         counters.count(OperatorRun.EXEMPT + reason, missing.size());
         owed.removeAll(missing);
     }
 
-    private Set<Integer> missingFrom(Predicate<Integer> servers, Predicate<String> names) {
+    private Set<Integer> missingFrom(Predicate<Integer> servers) {
         Set<Integer> missing = new TreeSet<>(owed);
         for (int server = 1; server <= Sequence.MACHINES && !missing.isEmpty(); server++) {
             if (servers.test(server)) {
-                missing.removeAll(site.writesInFiles(server, names));
+                missing.removeAll(site.writesInFiles(server, _ -> true));
             }
         }
         return missing;

@@ -25,7 +25,7 @@ public record Members(List<Integer> voters, List<Integer> observers) {
         return new Members(Stream.concat(voters.stream(), Stream.of(server)).toList(), observers);
     }
 
-    Members withObserver(int server) {
+    public Members withObserver(int server) {
         return new Members(
                 voters, Stream.concat(observers.stream(), Stream.of(server)).toList());
     }

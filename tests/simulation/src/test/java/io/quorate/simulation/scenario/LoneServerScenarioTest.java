@@ -2,11 +2,18 @@ package io.quorate.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.runtime.survivor.RecoveredMembers;
 import io.quorate.simulation.operator.Members;
 import io.quorate.simulation.operator.Site.Advice;
 import io.quorate.simulation.operator.Software;
+import io.quorate.simulation.world.Machine;
 import io.quorate.storage.directory.DataDirectory;
+import io.quorate.zab.quorum.Configurations;
+import io.quorate.zab.quorum.EnsembleConfig;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -225,5 +232,87 @@ final class LoneServerScenarioTest {
         ensemble.assertServe(Set.of(2), 1, 2, 3);
 
         assertThat(ensemble.keptOn(1)).containsExactly(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOnlyVoterThatWasMadeByHandDoesNotOverruleTheOthers(boolean byWeights) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();
+        assertThat(ensemble.site.reconfigure(3, ForkedEnsemble.THREE.withObserver(4)))
+                .isTrue();
+        ensemble.stop(1);
+        Machine machine = ensemble.site.scenario().machine(1);
+        EnsembleConfig all = machine.storedConfigurations().current();
+        EnsembleConfig alone = byWeights
+                ? RecoveredMembers.withOnlyWeight(machine.id(), all, 1)
+                : RecoveredMembers.withOnlyVoter(machine.id(), all, 1);
+        ensemble.site.setCutOff(1, true);
+        machine.disk().restartProcess();
+        machine.configFiles().write(alone);
+        machine.configFiles().open().save(Configurations.of(alone.withVersion(all.version())));
+        ensemble.serve(1);
+        ensemble.stop(1);
+        ensemble.site.configure(1, ForkedEnsemble.THREE);
+        ensemble.site.setCutOff(1, false);
+        ensemble.write(3, 2);
+
+        ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
+    }
+
+    @Test
+    void writesThatOtherSoftwareHasAddedToAForkAreItsOwn() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ensemble.stop(2, 3);
+        ensemble.site.configure(1, Members.STANDALONE);
+        ensemble.stop(1);
+        ensemble.serve(1);
+        Map<Path, byte[]> unwritten = ensemble.site.files(1).contents();
+        unwritten.keySet().removeIf(file -> !file.endsWith(DataDirectory.FORK));
+        ensemble.write(1, 2);
+        ensemble.stop(1);
+        ensemble.site.configure(1, ForkedEnsemble.THREE);
+        unwritten.forEach(ensemble.site.scenario().machine(1).disk()::put);
+
+        ensemble.assertServe(Set.of(1, 2), 1, 2);
+    }
+
+    @Test
+    void aZooKeeperWithTheSameZxidIsNoCopy() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ensemble.stop(3);
+        ensemble.site.configure(3, Members.STANDALONE);
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
+        ensemble.write(3, 2);
+        ensemble.write(2, 3);
+        assertThat(ensemble.site.scenario().tree(3).zxid())
+                .isEqualTo(ensemble.site.scenario().tree(2).zxid());
+        ensemble.stop(1, 2, 3);
+        ensemble.site.configure(3, ForkedEnsemble.THREE);
+        ensemble.site.install(2, Software.ZOOKEEPER);
+
+        ensemble.assertWait(2, 3);
+    }
+
+    @Test
+    void twoVotersThatHaveBothRunAloneElectOneOfThem() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false, new Members(List.of(2, 3), List.of())).begun();
+        ensemble.stop(2, 3);
+        List.of(2, 3).forEach(ensemble::runAlone);
+
+        ensemble.assertServe(Set.of(1), 2, 3);
+    }
+
+    @Test
+    void aDamagedForkReportsItsWrites() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ensemble.runAlone(1, 2);
+        Map<Path, byte[]> files = ensemble.site.files(1).contents();
+        files.replaceAll((file, content) ->
+                file.toString().contains("snapshot.") ? Arrays.copyOf(content, content.length / 2) : content);
+        ensemble.site.files(1).replaceWith(files);
+        ensemble.site.files(1).delete(name -> name.startsWith("log.1"));
+
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
+        assertThat(ensemble.reportsLostWrites(1)).isTrue();
     }
 }

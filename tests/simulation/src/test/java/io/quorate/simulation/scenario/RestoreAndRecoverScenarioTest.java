@@ -198,10 +198,11 @@ final class RestoreAndRecoverScenarioTest {
         ensemble.assertServe(Set.of(1), 1, 2, 3);
     }
 
-    @Test
-    void theConfigurationOfAnAbandonedRecoveryIsReplaced() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theConfigurationOfAnAbandonedRecoveryIsReplaced(boolean keepsMembers) {
         ForkedEnsemble ensemble = withLostMajority(true);
-        ensemble.recover(1, true);
+        ensemble.recover(1, keepsMembers);
         ensemble.empty(1);
         ensemble.serve(2, 3);
 
@@ -214,5 +215,101 @@ final class RestoreAndRecoverScenarioTest {
                         .current()
                         .version())
                 .isEqualTo(Zxid.startOf(1).value());
+    }
+
+    @Test
+    void lostServersThatAlreadyServeStopWhenTheRecoveredVoterServes() {
+        ForkedEnsemble ensemble = withLostMajority(false);
+        ensemble.recover(1, false);
+        ensemble.serve(2, 3);
+        ensemble.site.scenario().pass(5);
+        ensemble.serve(1);
+
+        ensemble.assertWait(2, 3);
+        assertThat(ensemble.site.log()).contains("2  ImpasseChanged[impasse=Impasse[cause=RECOVERED_ALONE");
+    }
+
+    @Test
+    void aRestoredMajorityBeatsAnAbandonedRecovery() {
+        ForkedEnsemble ensemble = withLostMajority(false);
+        ensemble.serve(2, 3);
+        ensemble.fill(ensemble.site.backUp(3), 2, 3);
+        ensemble.recover(1, true);
+
+        ensemble.assertWait(1, 2);
+        ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRecoveryThatServesBeatsAnAbandonedOne(boolean reconfigurable) {
+        ForkedEnsemble ensemble = withLostMajority(reconfigurable);
+        ensemble.recover(1, false);
+        ensemble.recover(3, true);
+        ensemble.serve(1);
+        ensemble.write(1, 3);
+        ensemble.start(2, 3);
+        ensemble.site.scenario().pass(5);
+        if (!reconfigurable) {
+            ensemble.stop(1);
+            ensemble.site.configure(1, ForkedEnsemble.THREE);
+        }
+
+        ensemble.assertServe(Set.of(1, 3), 1, 2, 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLostServerReportsItsWritesAlsoAsAFork(boolean isRecovered) {
+        ForkedEnsemble ensemble = withLostMajority(false);
+        if (isRecovered) {
+            ensemble.recover(2, true);
+        } else {
+            ensemble.runAlone(2);
+        }
+        ensemble.recover(1, true);
+
+        ensemble.assertServe(Set.of(1), 1, 2);
+        assertThat(ensemble.reportsLostWrites(2)).isTrue();
+    }
+
+    @Test
+    void aForgottenObserverDoesNotStopVotersThatWereRestoredAfterARecovery() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false, ForkedEnsemble.THREE.withObserver(4)).begun();
+        IntConsumer backup = backUpAndWrite(ensemble);
+        ensemble.stop(2, 3, 4);
+        ensemble.recover(1, true);
+        ensemble.serve(1, 2, 3, 4);
+        ensemble.stop(4);
+        ensemble.fill(backup, 1, 2, 3);
+        ensemble.serve(1, 2, 3);
+        ensemble.write(1, 3);
+
+        ensemble.assertServe(Set.of(1, 3), 1, 2, 3, 4);
+        assertThat(ensemble.keptOn(4)).contains(2);
+    }
+
+    @Test
+    void aRecoveredObserverReportsThatEmptyVotersHaveDisplacedItsData() {
+        Members members = ForkedEnsemble.THREE.withObserver(4);
+        ForkedEnsemble ensemble = new ForkedEnsemble(false, members).begun();
+        ensemble.empty(1, 2, 3);
+        ensemble.recover(4, false);
+        ensemble.site.configure(4, members);
+        ensemble.serve(1, 2, 3);
+
+        ensemble.assertServe(Set.of(), 4);
+        assertThat(ensemble.reportsLostWrites(4)).isTrue();
+    }
+
+    @Test
+    void aWaitingObserverSoonNoticesThatTheVotersHaveALeader() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false, ForkedEnsemble.THREE.withObserver(4)).begun();
+        ensemble.stop(2, 3);
+        ensemble.empty(1);
+        ensemble.assertWait(1, 2);
+        ensemble.site.scenario().pass(45);
+
+        ensemble.assertServe(Set.of(1), 3, 4);
     }
 }

@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedSite implements Site {
     private static final int POLL_MILLIS = 20;
     private static final int MAX_LOG_LINES = 50_000;
-    private static final int MAX_NOTIFICATIONS = 100_000;
+    private static final int MAX_NOTIFICATIONS = 50_000;
     private static final int REPLY_MILLIS = 3000;
 
     /// A start and a synchronization take fewer disk operations.
@@ -276,8 +276,8 @@ final class SimulatedSite implements Site {
             case DAMAGED_FILES, NO_HISTORY ->
                 new Advice.Recover(List.of((int) impasse.survivor().value()));
             case FORKED -> new Advice.GiveUpOneSide(servers);
-            // The operator starts all voters before asking.
-            case ABSENT_VOTERS, WRONG_TREE -> null;
+            // The operator starts all voters, and ends each recovery, before asking.
+            case ABSENT_VOTERS, RECOVERED_ALONE, WRONG_TREE -> null;
         };
     }
 

@@ -1,0 +1,99 @@
+package io.quorate.replica.voting;
+
+import io.quorate.model.ServerId;
+import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.HistorySummary;
+import io.quorate.protocol.peer.ServerState;
+import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.OwnFork;
+import io.quorate.replica.voting.RollCall.Answer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// The other members that are connected, with their own histories as far as their notifications show them.
+final class ForkPeers {
+    /// @param leader whom it follows, or votes for
+    record Peer(Answer answer, ServerState state, ServerId leader) {}
+
+    private final ServerId self;
+    private final OwnFork fork;
+    private final Lineage lineage;
+    private final Membership membership;
+    private final Map<ServerId, Peer> peers = new TreeMap<>();
+
+    /// The name of each member's fork in the first notification since this server's start.
+    private final Map<ServerId, Long> firstNames = new TreeMap<>();
+
+    ForkPeers(ServerId self, OwnFork fork, Lineage lineage, Membership membership) {
+        this.self = self;
+        this.fork = fork;
+        this.lineage = lineage;
+        this.membership = membership;
+    }
+
+    void onNotification(ServerId from, ElectionNotification notification) {
+        ServerId leader = notification.vote().leader();
+        HistorySummary theirs = lineage.summaryOf(from);
+        Peer before = peers.remove(from);
+        Answer candidate = answerOf(leader);
+        // ZooKeeper shows its history only in its vote, and a vote for a fork shows the fork's history.
+        boolean isEcho = notification.report().history() == null
+                && (leader.equals(self)
+                        ? fork.isOpen()
+                        : candidate != null && candidate.fork().open());
+        if (isEcho && before != null) {
+            peers.put(from, new Peer(before.answer(), notification.state(), leader));
+        } else if (theirs != null) {
+            peers.put(from, new Peer(new Answer(from, theirs, notification.report()), notification.state(), leader));
+        }
+        firstNames.putIfAbsent(from, notification.report().forkOrNone().name());
+    }
+
+    void onLost(ServerId member) {
+        peers.remove(member);
+    }
+
+    void forgetFormerMembers() {
+        peers.keySet().removeIf(server -> membership.configurations().member(server) == null);
+        firstNames.keySet().removeIf(server -> membership.configurations().member(server) == null);
+    }
+
+    /// Null if it is not connected.
+    @Nullable
+    Answer answerOf(@Nullable ServerId member) {
+        Peer peer = member == null ? null : peers.get(member);
+        return peer == null ? null : peer.answer();
+    }
+
+    /// Like {@link Lineage#summaryOf}, but never the history of a fork for which ZooKeeper votes.
+    @Nullable
+    HistorySummary historyOf(ServerId member) {
+        Answer answer = answerOf(member);
+        return answer != null && answer.report().history() == null ? answer.history() : lineage.summaryOf(member);
+    }
+
+    /// Whether that member has begun its fork while this server was running.
+    boolean hasForkedSinceStart(Answer member) {
+        return firstNames.getOrDefault(member.voter(), member.fork().name())
+                != member.fork().name();
+    }
+
+    List<Answer> members(Predicate<Peer> filter) {
+        List<Answer> answers = new ArrayList<>();
+        for (Peer peer : peers.values()) {
+            if (filter.test(peer)) {
+                answers.add(peer.answer());
+            }
+        }
+        return answers;
+    }
+
+    List<Answer> voters(Predicate<Peer> filter) {
+        return members(peer -> filter.test(peer)
+                && membership.configurations().isVoter(peer.answer().voter()));
+    }
+}

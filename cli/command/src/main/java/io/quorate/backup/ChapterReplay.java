@@ -5,6 +5,7 @@ import io.quorate.command.Progress;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnHeader;
+import io.quorate.storage.directory.OversizedRecord;
 import io.quorate.storage.inspection.Inspection;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.log.LogReader;
@@ -64,7 +65,10 @@ final class ChapterReplay {
         try {
             snapshot.read(Chapter.DISK, LogReader.TOOL_MAX_RECORD_BYTES, builder);
         } catch (MalformedException | IOException e) {
-            return unreadable(snapshot.path() + " cannot be read: " + e.getMessage());
+            OversizedRecord oversize =
+                    OversizedRecord.inSnapshot(Chapter.DISK, snapshot.path(), LogReader.TOOL_MAX_RECORD_BYTES);
+            return unreadable(
+                    oversize != null ? oversize.description() : snapshot.path() + " cannot be read: " + e.getMessage());
         }
         return new ChapterReplay(builder.build(snapshot.zxid()), indexed, moment).replay(name, logs, progress);
     }
@@ -82,7 +86,9 @@ final class ChapterReplay {
             // again.
             boolean mayBeCut = i == logs.size() - 1 && end.tail() != LogTail.DAMAGED;
             if (result == null && end.tail() != LogTail.CLEAN && !mayBeCut && !hasReachedMoment()) {
-                result = failed(end.problem());
+                OversizedRecord oversize =
+                        OversizedRecord.inLog(Chapter.DISK, logs.get(i).path(), LogReader.TOOL_MAX_RECORD_BYTES);
+                result = failed(oversize != null ? oversize.description() : end.problem());
             }
         }
         if (result == null && !hasReachedMoment()) {

@@ -67,7 +67,8 @@ public final class RestoreCommand extends Subcommand {
     @Option(
             names = "--to",
             paramLabel = "DATA_DIR",
-            description = "The dataDir of a stopped server. Can be given several times.")
+            description = "The dataDir of a stopped server. Can be given several times. If the server has a"
+                    + " dataLogDir, move its version-2 away, too.")
     private List<Path> directories = List.of();
 
     @Option(
@@ -125,9 +126,10 @@ public final class RestoreCommand extends Subcommand {
             Zxid zxid = state.tree().zxid();
             long firstEpoch =
                     firstEpoch(server == null ? archive.highestEpoch() : server.highestEpoch(), state, targets);
-            // The zxid is higher than any earlier one, so no server replays an old log on top of the restored
+            // The zxid is above the backup's history, so no server replays that log on top of the restored
             // tree or sends it a DIFF. The zxid's counter distinguishes restores to different points in time.
             Tree restored = state.tree().withZxid(Zxid.of(firstEpoch, zxid.counter()));
+            checkFormerLogs(restored.zxid());
             reportServingEnsemble(targets, newIds, restored.zxid());
             for (int i = 0; i < targets.size(); i++) {
                 RestoreTarget target = targets.get(i);
@@ -142,6 +144,18 @@ public final class RestoreCommand extends Subcommand {
             if (moment.millis() != null && state.span().endsBefore(moment)) {
                 warn("The backup ends at " + Instant.ofEpochMilli(state.span().untilMillis()) + ", before " + moment
                         + ": changes in between are not restored.");
+            }
+        }
+    }
+
+    /// `--to` does not name the dataLogDir, and a second restore of a backup gets the same epoch.
+    private void checkFormerLogs(Zxid restored) throws IOException {
+        for (Path data : directories) {
+            Path logs = new RestoreTarget(data, data).formerLogBeyond(restored);
+            if (logs != null) {
+                throw new CommandException(logs + " has txns after the restored state, and was the txn log of " + data
+                        + ". Move it away first; it may be needed. If the server has another dataLogDir now, use"
+                        + " --config instead of --to.");
             }
         }
     }

@@ -6,11 +6,14 @@ import io.quorate.command.CommandException;
 import io.quorate.command.LocalFiles;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
 import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.configuration.MyId;
 import io.quorate.runtime.survivor.RestoredDirectory;
 import io.quorate.storage.Disk;
 import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.LogLocation;
+import io.quorate.storage.log.LogFile;
 import io.quorate.tree.Tree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,12 +50,38 @@ record RestoreTarget(Path data, Path log) {
     /// The highest epoch in directories that were moved aside within `data`; 0 if there is none.
     long highestFormerEpoch() throws IOException {
         long highest = 0;
-        for (String name : Files.isDirectory(data) ? DISK.list(data) : List.<String>of()) {
-            if (name.startsWith(DataDirectory.VERSION_DIRECTORY) && Files.isReadable(data.resolve(name))) {
-                highest = Math.max(highest, Chapter.highestEpoch(data.resolve(name)));
-            }
+        for (Path former : movedAside()) {
+            highest = Math.max(highest, Chapter.highestEpoch(former));
         }
         return highest;
+    }
+
+    /// A log directory that this server has used, and that has txns after `restored`; null if none
+    /// is known. A start would apply those txns to the restored tree, or take them for damage.
+    @Nullable
+    Path formerLogBeyond(Zxid restored) throws IOException {
+        for (Path former : movedAside()) {
+            Path logs = LogLocation.recordedIn(DISK, former);
+            if (logs != null
+                    && Files.isDirectory(logs)
+                    && Files.isReadable(logs)
+                    && Chapter.firstAndLastTxn(LogFile.in(DISK, logs).reversed()).stream()
+                            .anyMatch(txn -> txn.zxid().isAfter(restored))) {
+                return logs;
+            }
+        }
+        return null;
+    }
+
+    private List<Path> movedAside() throws IOException {
+        if (!Files.isDirectory(data)) {
+            return List.of();
+        }
+        return DISK.list(data).stream()
+                .filter(name -> name.startsWith(DataDirectory.VERSION_DIRECTORY))
+                .map(data::resolve)
+                .filter(Files::isReadable)
+                .toList();
     }
 
     /// Null if there is no `myid`.

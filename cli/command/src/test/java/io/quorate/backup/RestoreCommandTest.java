@@ -14,8 +14,10 @@ import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.runtime.disk.TreeRecovery;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.LogLocation;
 import io.quorate.storage.directory.StorageSettings;
 import io.quorate.storage.log.LogFile;
+import io.quorate.storage.log.LogReader;
 import io.quorate.storage.snapshot.SnapshotForm;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
@@ -27,8 +29,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Restores from chapters that the test writes. Without an index they are as release 0.2.0 leaves them.
 final class RestoreCommandTest {
@@ -40,10 +45,14 @@ final class RestoreCommandTest {
     /// Txn `n` of a history has the zxid `0x10000000n`, happens at `10 * n` seconds and creates `/NAMEn`.
     private record History(List<Tree> states, List<LoggedTxn> txns) {
         static History of(String name, int count) {
+            return of(name, count, 0);
+        }
+
+        static History of(String name, int count, int valueBytes) {
             History history = new History(new ArrayList<>(List.of(Tree.initial())), new ArrayList<>());
             for (int n = 1; n <= count; n++) {
                 var header = new TxnHeader(new SessionId(1), n, Zxid.of(1, n), 10_000L * n);
-                var txn = new Txn.Create(OpCode.CREATE, "/" + name + n, null, Acl.OPEN, false, n, 0);
+                var txn = new Txn.Create(OpCode.CREATE, "/" + name + n, new byte[valueBytes], Acl.OPEN, false, n, 0);
                 history.states.add(history.states.getLast().apply(header, txn).tree());
                 history.txns.add(
                         TxnCodec.toLogged(header, txn, history.states.getLast().digest()));
@@ -64,7 +73,7 @@ final class RestoreCommandTest {
 
     private Chapter chapter(int number, Tree snapshot, int takenAtSeconds, List<LoggedTxn> txns) throws IOException {
         Path path = archive().resolve("chapter-" + number);
-        var settings = new StorageSettings(0, 0, false, 1, 1 << 20, true, true, false, SnapshotForm.PLAIN);
+        var settings = new StorageSettings(0, 0, false, 1, 1 << 27, true, true, false, SnapshotForm.PLAIN);
         try (DataDirectory files = DataDirectory.open(new RealDisk(), path, path, settings)) {
             var _ = files.load(new TreeRecovery(TtlForms.MARKED));
             if (!snapshot.zxid().equals(Zxid.ZERO)) {
@@ -186,6 +195,68 @@ final class RestoreCommandTest {
         CommandRun again = Tool.restore(archive(), "--to", one);
         assertThat(again.succeeded()).contains("begins at epoch 1000.");
         assertThat(again.err()).contains("restore all servers again with --epoch 2000");
+    }
+
+    @Test
+    void znodesAboveTheDefaultLimitAreRestored() throws IOException {
+        History large = History.of("a", 2, 3_000_000);
+        Chapter chapter = chapter(1, large.states().get(1), 15, large.txns(2, 2));
+        Path data = directory.resolve("data");
+        Path config = Files.writeString(
+                directory.resolve("zoo.cfg"), "clientPort=1\njute.maxbuffer=4000000\ndataDir=" + data);
+
+        assertThat(Tool.backup("verify", archive()).succeeded()).contains("7 znodes");
+        assertThat(restore("end").succeeded()).contains("7 znodes");
+        assertThat(Tool.restore(archive(), "--config", config).succeeded()).contains("7 znodes");
+        assertThat(Tool.restore(chapter.files(), "--at", Zxid.of(1, 2), "--to", directory.resolve("again"))
+                        .succeeded())
+                .contains("7 znodes");
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aZnodeAboveTheLimitOfToolsIsNotCalledDamage(int txnsInSnapshot) throws IOException {
+        History huge = History.of("a", 1, LogReader.TOOL_MAX_RECORD_BYTES + 1);
+        Tree snapshot = huge.states().get(txnsInSnapshot);
+        Chapter chapter = chapter(1, snapshot, 5, huge.txns(txnsInSnapshot + 1, 1));
+        Span span = Span.at(snapshot.zxid(), 5_000).extendedTo(Zxid.of(1, 1), 10_000);
+        new ChapterIndex(span, true, List.of()).write(chapter.directory());
+
+        assertThat(restore("end").refused()).contains("is not damaged", "-Djute.maxbuffer=134217728");
+        assertThat(Tool.backup("verify", archive()).refused()).contains("is not damaged");
+    }
+
+    /// A standalone ZooKeeper stays in the epoch of the restore. Any other server begins the next one.
+    @ParameterizedTest
+    @ValueSource(longs = {0x3e800000005L, 0x3e900000001L})
+    void aSecondRestoreIsRefusedWhileTheLogOfTheFirstIsInPlace(long logged) throws IOException {
+        Chapter _ = chapter(1, history.states().get(2), 25, history.txns(3, 4));
+        Path data = directory.resolve("data");
+        Path log = directory.resolve("log");
+        String _ = Tool.restore(archive(), "--to", data).succeeded();
+        try (DataDirectory files = DataDirectory.open(new RealDisk(), data, log, StorageSettings.defaults())) {
+            Tree tree = files.load(new TreeRecovery(TtlForms.MARKED)).state();
+            new LogLocation(new RealDisk(), data, log).record();
+            var header = new TxnHeader(new SessionId(1), 1, new Zxid(logged), 50_000);
+            var txn = new Txn.Create(OpCode.CREATE, "/undone", null, Acl.OPEN, false, 5, 0);
+            files.log()
+                    .append(TxnCodec.toLogged(
+                            header, txn, tree.apply(header, txn).tree().digest()));
+        }
+        Files.move(data.resolve("version-2"), data.resolve("version-2.old"));
+
+        CommandRun second = Tool.restore(archive(), "--to", data);
+        assertThat(second.refused()).contains(log.resolve("version-2") + " has txns");
+        assertThat(data.resolve("version-2")).doesNotExist();
+
+        String _ = Tool.restore(archive(), "--to", data, "--epoch", 2000).succeeded();
+        assertThat(Tool.load(data, log).digest())
+                .isEqualTo(history.states().get(4).digest());
+
+        Files.move(data.resolve("version-2"), data.resolve("version-2.older"));
+        Files.move(log.resolve("version-2"), log.resolve("version-2.old"));
+        assertThat(Tool.restore(archive(), "--to", data).succeeded()).contains("begins at epoch 1000.");
     }
 
     @Test

@@ -55,7 +55,7 @@ public final class LogLocation {
 
     /// Null unless the snapshots have lost the log of their last start.
     public @Nullable Missing findMissing() throws IOException {
-        Path recorded = read();
+        Path recorded = recordedIn(disk, snapshots);
         if (recorded == null
                 || hasLogs(logs)
                 || initializeFiles.exist()
@@ -81,7 +81,7 @@ public final class LogLocation {
         try {
             if (logs.equals(snapshots)) {
                 disk.deleteDurably(file);
-            } else if (!logs.equals(read())) {
+            } else if (!logs.equals(recordedIn(disk, snapshots))) {
                 Path unfinished = snapshots.resolve(DataDirectory.UNFINISHED_PREFIX + NAME);
                 disk.replace(file, unfinished, (logs + "\n").getBytes(UTF_8));
             }
@@ -90,10 +90,11 @@ public final class LogLocation {
         }
     }
 
-    /// Null if the file is missing or unreadable: damage in it must not stop a server that has its log.
-    private @Nullable Path read() {
+    /// The log directory that a `version-2` names, also after it was moved aside. Null if the file is
+    /// missing or unreadable: damage in it must not stop a server that has its log.
+    public static @Nullable Path recordedIn(Disk disk, Path snapshots) {
         try {
-            return Path.of(new String(disk.readBytes(file, 0, MAX_BYTES), UTF_8).strip());
+            return Path.of(new String(disk.readBytes(snapshots.resolve(NAME), 0, MAX_BYTES), UTF_8).strip());
         } catch (IOException | InvalidPathException unknown) {
             return null;
         }

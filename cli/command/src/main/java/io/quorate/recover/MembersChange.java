@@ -100,7 +100,7 @@ record MembersChange(
         }
     }
 
-    private EnsembleConfig after() {
+    EnsembleConfig after() {
         if (!shrinks) {
             return RecoveredMembers.unchanged(membership.ensemble(), epoch);
         }

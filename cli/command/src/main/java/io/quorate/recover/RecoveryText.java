@@ -7,8 +7,10 @@ import io.quorate.installation.JvmFlags;
 import io.quorate.model.ServerId;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.ReadableHistory;
+import io.quorate.runtime.survivor.RecoveredMembers;
 import io.quorate.runtime.survivor.Survivor;
 import io.quorate.tree.Tree;
+import io.quorate.zab.quorum.EnsembleConfig;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -86,17 +88,51 @@ record RecoveryText(ServerConfig config, Survivor survivor, Consumer<String> say
             return;
         }
         say.accept("It serves alone, and has the only copy of new writes. To grow back:");
+        if (membership.ensemble().isObserver(membership.self())) {
+            stepsOfObserver(Sentences.servers(formerVoters), change);
+            return;
+        }
         say.accept("  1. Start " + Sentences.servers(formerVoters)
                 + ", or replacements with the former zoo.cfg and myid. "
                 + (change.isReconfigurable() ? "They join without a vote." : "They wait for step 2."));
+        say.accept(
+                change.isReconfigurable()
+                        ? "  2. Give them their votes back, in 'quorate shell':"
+                        : "  2. Put back this server's configuration, and restart it:");
+        say.accept("       " + commandForFormerMembers(change));
+    }
+
+    /// Voters ignore the recovery of an observer, so they must begin empty, and list it as a voter.
+    private void stepsOfObserver(String voters, MembersChange change) {
+        ServerConfig.Membership membership = change.membership();
+        EnsembleConfig members = change.isReconfigurable()
+                ? change.after()
+                : RecoveredMembers.withAddedVoter(membership.self(), membership.ensemble());
+        say.accept("  This server was an observer. Do not start the voters with their former zoo.cfg yet: they would"
+                + " serve without its data.");
+        say.accept("  1. On " + voters + ", or replacements with the same myid, move any version-2 aside, in dataDir"
+                + " and dataLogDir.");
+        say.accept("  2. In their zoo.cfg" + (change.isReconfigurable() ? "" : " and in " + change.file())
+                + ", replace all server.N, group.N, weight.N and dynamicConfigFile lines with:");
+        members.lines().lines().forEach(line -> say.accept("       " + line));
         if (change.isReconfigurable()) {
-            say.accept("  2. Give them their votes back, in 'quorate shell':");
-            say.accept("       reconfig -members '"
-                    + String.join(",", membership.ensemble().lines().lines().toList()) + "'");
+            say.accept("  3. Start " + voters + ". They join without a vote.");
+            say.accept("  4. When they serve, give each server its former role, in 'quorate shell':");
         } else {
-            say.accept("  2. Put back this server's configuration, and restart it:");
-            say.accept("       cp " + quoted(change.copy()) + " " + quoted(Path.of(String.valueOf(change.file()))));
+            say.accept("  3. Restart this server, and then start " + voters + ". They get this server's data.");
+            say.accept("  4. When they serve, stop the clients and all servers. Put back each former zoo.cfg, and start"
+                    + " the servers. On this server:");
         }
+        say.accept("       " + commandForFormerMembers(change));
+    }
+
+    private static String commandForFormerMembers(MembersChange change) {
+        return change.isReconfigurable()
+                ? "reconfig -members '"
+                        + String.join(
+                                ",",
+                                change.membership().ensemble().lines().lines().toList()) + "'"
+                : "cp " + quoted(change.copy()) + " " + quoted(Path.of(String.valueOf(change.file())));
     }
 
     /// Without `--config`, the script takes the heap and the JVM flags from its own `conf` directory.

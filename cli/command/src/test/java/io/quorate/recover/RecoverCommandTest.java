@@ -9,22 +9,28 @@ import io.quorate.command.CommandRun;
 import io.quorate.command.ThreeServers;
 import io.quorate.command.VanishingFiles;
 import io.quorate.model.ServerId;
+import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Rejoin;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// `quorate recover` on server 3 of real servers. Servers 1 and 2 are lost with a newer write, and return.
 @Timeout(300)
@@ -142,6 +148,12 @@ final class RecoverCommandTest {
         servers.start();
         servers.await(() ->
                 Stream.of(1, 2).noneMatch(id -> servers.status(id).config().mayLead(new ServerId(id))));
+        reconfigure(members);
+        servers.stop(SURVIVOR);
+        assertThat(children(1)).containsExactlyInAnyOrder("zookeeper", "kept", "new");
+    }
+
+    private void reconfigure(String members) throws Exception {
         var admin = new ZooKeeperAdmin(servers.address(SURVIVOR), 40_000, _ -> {});
         while (servers.status(SURVIVOR).config().groups() != null) {
             try {
@@ -155,8 +167,62 @@ final class RecoverCommandTest {
         admin.close();
         servers.await(
                 () -> Stream.of(1, 2).allMatch(id -> servers.status(id).config().groups() == null));
-        servers.stop(SURVIVOR);
-        assertThat(children(1)).containsExactlyInAnyOrder("zookeeper", "kept", "new");
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void thePrintedStepsBringTheDataOfAnObserverToNewVoters(boolean reconfigurable) throws Exception {
+        servers = new ThreeServers(directory, "skipACL=yes\nreconfigEnabled=" + reconfigurable + "\n");
+        List<String> former = new ArrayList<>();
+        for (int id : ThreeServers.IDS) {
+            former.add(Files.readString(servers.config(id)).replaceFirst("server\\.3=.*", "$0:observer")
+                    + (id == SURVIVOR ? "peerType=observer\n" : ""));
+            Files.writeString(servers.config(id), former.getLast());
+        }
+        servers.start();
+        writeWithAndWithoutSurvivor();
+        servers.stop();
+
+        String steps = recover().succeeded();
+        assertThat(steps).contains("This server was an observer");
+        startAloneAndWrite();
+        if (!reconfigurable) {
+            servers.stop(SURVIVOR);
+            usePrintedMembers(SURVIVOR, steps);
+            servers.launch(SURVIVOR);
+        }
+        for (int id : List.of(1, 2)) {
+            for (Path files : List.of(servers.data(id), servers.log(id))) {
+                Files.move(files.resolve("version-2"), files.resolve("version-2.old"));
+            }
+            usePrintedMembers(id, steps);
+            servers.launch(id);
+        }
+        assertThat(children(1)).contains("new");
+        assertThat(children(2)).contains("new");
+        if (reconfigurable) {
+            reconfigure(steps.replaceFirst("(?s).*reconfig -members '(.*)'.*", "$1"));
+        } else {
+            servers.stop();
+            for (int id : ThreeServers.IDS) {
+                Files.writeString(servers.config(id), former.get(id - 1));
+            }
+            servers.start();
+        }
+
+        servers.await(() -> servers.status(SURVIVOR).state() == ServerState.OBSERVING);
+        for (int id : ThreeServers.IDS) {
+            assertThat(children(id)).containsExactlyInAnyOrder("zookeeper", "kept", "new");
+        }
+    }
+
+    private void usePrintedMembers(int id, String steps) throws IOException {
+        Predicate<String> listsMembers = line -> line.matches("((server|group|weight)\\.\\d+|dynamicConfigFile)=.*");
+        List<String> lines = new ArrayList<>(Files.readAllLines(servers.config(id)));
+        lines.removeIf(listsMembers);
+        steps.lines().map(String::strip).filter(listsMembers).forEach(lines::add);
+        Files.write(servers.config(id), lines);
     }
 
     @Test

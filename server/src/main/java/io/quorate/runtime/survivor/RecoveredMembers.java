@@ -50,6 +50,14 @@ public final class RecoveredMembers {
         return new EnsembleConfig(members, Zxid.startOf(epoch).value());
     }
 
+    /// The members with which a recovered observer passes its data to new voters, without
+    /// reconfiguration. It must vote: the voters never take data from an observer.
+    public static EnsembleConfig withAddedVoter(ServerId self, EnsembleConfig before) {
+        SortedMap<ServerId, Member> members = new TreeMap<>(before.members());
+        members.computeIfPresent(self, (id, member) -> withRole(member, Member.Role.PARTICIPANT));
+        return new EnsembleConfig(members, 0);
+    }
+
     private static Member withRole(Member member, Member.Role role) {
         return new Member(
                 member.server(), member.addresses(), role, member.clientAddress(), member.secureClientAddress());

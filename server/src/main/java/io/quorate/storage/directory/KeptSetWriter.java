@@ -100,10 +100,14 @@ final class KeptSetWriter {
         return set.nameFor(file);
     }
 
+    boolean isEmpty() throws IOException {
+        return set.files(data).isEmpty();
+    }
+
     /// Call it when the set is complete.
     void finish() throws IOException {
         limits.enforce();
-        if (!set.files(data).isEmpty()) {
+        if (!isEmpty()) {
             LOG.info("The previous files are kept; their names begin with {}", set.prefix());
         }
     }

@@ -224,15 +224,28 @@ public final class SnapshotInstallation {
         }
     }
 
-    /// False only for the empty snapshot of a directory that has never had a txn.
+    /// False only for the empty snapshot if no log begins with it.
     private boolean isWorthKeeping(Path old) throws IOException {
         SnapshotFile first = SnapshotFile.of(directory, SnapshotFile.PREFIX, String.valueOf(old.getFileName()));
         return oldFiles == OldFiles.REPLACED
                 || first == null
                 || !first.zxid().equals(Zxid.ZERO)
                 || !LogFile.in(disk, data.logDirectory()).isEmpty()
-                || !KeptSet.in(data).isEmpty()
+                || !kept.isEmpty()
+                || keptLogsNeedFirstSnapshot()
                 || mayHaveWrites(first);
+    }
+
+    /// A truncation to zxid 0 and an interrupted installation leave logs without their snapshot.
+    private boolean keptLogsNeedFirstSnapshot() throws IOException {
+        for (KeptSet set : KeptSet.in(data)) {
+            if (set.kind() == KeptSet.Kind.TRUNCATED
+                    ? set.zxid().equals(Zxid.ZERO)
+                    : set.zxidsOf(data, SnapshotFile.PREFIX).isEmpty()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// An operator can give any snapshot the name `snapshot.0`.

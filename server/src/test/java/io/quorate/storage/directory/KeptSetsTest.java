@@ -153,6 +153,25 @@ final class KeptSetsTest {
     }
 
     @Test
+    void theEmptyTreeAfterADiscardedHistoryIsNotKept() throws Exception {
+        data.truncate(Zxid.of(2, 8));
+        data.replaceState(Tree.initial());
+
+        install(Zxid.of(3, 5));
+
+        assertThat(prefixes()).containsExactly("replaced-0-", "truncated-1-200000008-");
+    }
+
+    @Test
+    void theEmptyTreeIsKeptForATailThatBeginsWithIt() throws Exception {
+        data.truncate(Zxid.ZERO);
+
+        install(Zxid.of(3, 5));
+
+        assertThat(copyOf("previous-").has("snapshot.0")).isTrue();
+    }
+
+    @Test
     void aFirstSnapshotWithZnodesIsKept() throws IOException {
         Tree full = TestTrees.recover(data).state();
         disk = new FaultyDisk();

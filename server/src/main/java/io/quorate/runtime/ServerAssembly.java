@@ -304,6 +304,7 @@ record ServerAssembly(
                 () -> new RejoinWait.View(
                         stats.status(),
                         peers.reports(),
+                        peers.withoutHealing(),
                         stats.recentEvents().impasse(),
                         stats.diskCondition().isStalled()),
                 timing.rejoinTimeout());

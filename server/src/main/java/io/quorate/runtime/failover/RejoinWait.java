@@ -30,9 +30,12 @@ public final class RejoinWait {
     /// What this server knows at one time.
     ///
     /// @param reports the last report of each server that is connected to the election port
+    /// @param withoutHealing the servers that last sent no report, such as ZooKeeper's. After a
+    ///     reconfiguration, ZooKeeper closes its election connections and sends nothing on the new ones
     public record View(
             Status status,
             Map<ServerId, PeerReport> reports,
+            Set<ServerId> withoutHealing,
             @Nullable Impasse impasse,
             boolean isDiskStalled) {}
 
@@ -58,10 +61,11 @@ public final class RejoinWait {
         long beganNanos = System.nanoTime();
         findStarting(view.get());
         boolean inTime = Waiting.until(beganNanos + timeout.toNanos(), () -> {
+            View now = view.get();
             if (System.nanoTime() - beganNanos >= CONTACT_TIMEOUT.toNanos()) {
-                starting.clear();
+                starting.retainAll(now.withoutHealing());
             }
-            update(view.get());
+            update(now);
             return awaited.isEmpty();
         });
         if (!inTime) {
@@ -92,6 +96,7 @@ public final class RejoinWait {
         boolean isNeeded =
                 hasDataToGive(now) && (status.state() == ServerState.LEADING || !isSpare(status)) && mayHaveLeader(now);
         List<ServerId> next = missing.stream()
+                .filter(voter -> !now.withoutHealing().contains(voter))
                 .filter(voter -> isNeeded && (starting.contains(voter) || isCopying(voter, now)))
                 .toList();
         if (!awaited.containsAll(next)) {

@@ -62,6 +62,7 @@ public final class Peers {
     private final PeerSecurity security;
     private final LogScanner scanner;
     private final Map<ServerId, PeerReport> reports = new ConcurrentHashMap<>();
+    private final Set<ServerId> withoutHealing = ConcurrentHashMap.newKeySet();
     private volatile Configurations configurations;
 
     /// This server's addresses.
@@ -104,7 +105,7 @@ public final class Peers {
                         recentEvents.onPeerLost(peer);
                     } else if (event instanceof Event.NotificationReceived(ServerId peer, var notification)
                             && !peer.equals(membership.self())) {
-                        reports.put(peer, notification.report());
+                        onReport(peer, notification.report());
                         recentEvents.onPeerMessage(peer);
                     }
                     inbox.post(event);
@@ -153,6 +154,21 @@ public final class Peers {
     /// The last report of each server that is connected to the election port. Thread-safe.
     public Map<ServerId, PeerReport> reports() {
         return Map.copyOf(reports);
+    }
+
+    /// The servers whose last notification had no report, as ZooKeeper's has none. They need not be
+    /// connected. Thread-safe.
+    public Set<ServerId> withoutHealing() {
+        return Set.copyOf(withoutHealing);
+    }
+
+    private void onReport(ServerId peer, PeerReport report) {
+        reports.put(peer, report);
+        if (report.equals(PeerReport.NONE) && withoutHealing.size() < MAX_LEARNERS) {
+            withoutHealing.add(peer);
+        } else {
+            withoutHealing.remove(peer);
+        }
     }
 
     private void listen() {

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,12 +68,21 @@ final class RejoinWaitTest {
     }
 
     @Test
+    void aSilentZooKeeperIsNotAwaited() throws Exception {
+        RejoinWait.View view = view("izo", ServerState.FOLLOWING);
+        Set<ServerId> zooKeepers = Set.of(new ServerId(2), new ServerId(3));
+
+        assertThat(timesOut(new RejoinWait.View(view.status(), view.reports(), zooKeepers, null, false)))
+                .isFalse();
+    }
+
+    @Test
     void aStalledDiskOrAWaitForTheOperatorEndsTheWait() throws Exception {
         RejoinWait.View view = view("irr", ServerState.LOOKING);
         var impasse = new Impasse(Impasse.Cause.DAMAGED_FILES, List.of(new ServerId(2)), SELF, Zxid.ZERO);
-        assertThat(timesOut(new RejoinWait.View(view.status(), view.reports(), impasse, false)))
+        assertThat(timesOut(new RejoinWait.View(view.status(), view.reports(), Set.of(), impasse, false)))
                 .isFalse();
-        assertThat(timesOut(new RejoinWait.View(view.status(), view.reports(), null, true)))
+        assertThat(timesOut(new RejoinWait.View(view.status(), view.reports(), Set.of(), null, true)))
                 .isFalse();
     }
 
@@ -123,7 +133,7 @@ final class RejoinWaitTest {
                 inSync,
                 rejoining,
                 any.memory());
-        return new RejoinWait.View(status, reports, null, false);
+        return new RejoinWait.View(status, reports, Set.of(), null, false);
     }
 
     private static PeerReport report(char kind) {

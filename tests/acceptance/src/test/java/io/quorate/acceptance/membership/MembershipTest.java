@@ -26,10 +26,10 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Servers join and leave a running ensemble, with Quorate only and mixed with ZooKeeper in every role.
@@ -118,6 +118,26 @@ final class MembershipTest extends OnTestbed {
         Agreement.awaitOnAllServers(ensemble, "/with-three-of-four");
     }
 
+    /// ZooKeeper reopens its election port after a reconfiguration, and then sends no notification.
+    @Test
+    @Tag("long")
+    void aStopAfterAReconfigurationDoesNotWaitForZooKeeper() throws Exception {
+        List<Flavor> flavors = List.of(APACHE, APACHE, QUORATE);
+        Ensemble ensemble = testbed.ensemble(new Ensemble.Plan(flavors, 2, Set.of()), RECONFIGURABLE);
+        IntStream.rangeClosed(1, 2).forEach(id -> ensemble.member(id).start());
+        ensemble.awaitServing();
+        Member joiner = ensemble.member(3).asProcess();
+        joiner.start();
+        Mode _ = joiner.awaitServing();
+        reconfigure(ensemble.member(1), joiner.specification("participant"), null);
+        Eventually.holds("an election port closes", () -> joiner.logAfter(0).contains("Lost the election connection"));
+        Eventually.passes("a write at the new voter", () -> write(joiner, "/joined"));
+
+        joiner.stop();
+
+        assertThat(joiner.logAfter(0)).contains("Asked to stop").doesNotContain("Waiting to stop");
+    }
+
     @Test
     void observersAreNoPartOfAQuorum() throws Exception {
         for (List<Flavor> flavors : Variants.of(
@@ -160,8 +180,12 @@ final class MembershipTest extends OnTestbed {
                 "the last server stops serving", () -> ensemble.member(1).mode().isEmpty());
     }
 
+    static List<Flavor> refusingServers() {
+        return Variants.of(List.of(QUORATE), List.of(APACHE));
+    }
+
     @ParameterizedTest
-    @EnumSource(names = {"QUORATE", "APACHE"})
+    @MethodSource("refusingServers")
     void refusesWhatApacheRefuses(Flavor flavor) {
         Ensemble ensemble =
                 testbed.ensemble(new Ensemble.Plan(Collections.nCopies(5, flavor), 3, Set.of()), RECONFIGURABLE);

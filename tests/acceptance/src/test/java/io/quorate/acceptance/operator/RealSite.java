@@ -10,6 +10,8 @@ import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
+import io.quorate.model.ServerId;
+import io.quorate.runtime.survivor.RecoveryEpochs;
 import io.quorate.simulation.operator.Members;
 import io.quorate.simulation.operator.OperatorRun;
 import io.quorate.simulation.operator.Sequence;
@@ -32,15 +34,18 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Real servers with the shipped timeouts, and the commands of the archive. What the operator does
 /// and sees is written to `operator.log`, beside the servers' directories.
 final class RealSite implements Site, AutoCloseable {
-    private static final Duration POLL = Duration.ofMillis(200);
+    private static final Pattern RECOVERED = Pattern.compile("Recovered at epoch (\\d+)");
 
     /// Most servers join within this time after they have opened their client port.
     private static final int JOIN_MILLIS = 400;
@@ -72,6 +77,7 @@ final class RealSite implements Site, AutoCloseable {
     private final Map<String, String> freePorts = new HashMap<>();
     private int backups;
     private int killCount;
+    private long recoveredEpoch;
 
     /// @param isControl whether every server is ZooKeeper, whatever the sequence installs
     RealSite(Testbed testbed, Sequence sequence, Path lastRelease, boolean isControl, Counters counters)
@@ -184,7 +190,7 @@ final class RealSite implements Site, AutoCloseable {
             machine.isStarted = false;
             if (kills) {
                 machine.clients.startWrite("/in-flight-" + ++killCount);
-                pause(Duration.ofMillis(random.nextInt(5)));
+                delayKill(5);
                 machine.member.kill();
             } else {
                 machine.member.stop();
@@ -200,7 +206,7 @@ final class RealSite implements Site, AutoCloseable {
         start(server);
         member.embed();
         awaitLaunch(machine(server));
-        pause(Duration.ofMillis(random.nextInt(JOIN_MILLIS)));
+        delayKill(JOIN_MILLIS);
         stop(server, true);
     }
 
@@ -232,7 +238,7 @@ final class RealSite implements Site, AutoCloseable {
     public boolean reconfigure(int server, Members members) {
         boolean isDone = machine(server).clients.reconfigure(linesOf(members));
         note(server, "RECONFIG " + members + (isDone ? "" : " failed"));
-        pause(Duration.ofSeconds(1));
+        watchServers(Duration.ofSeconds(1));
         return isDone;
     }
 
@@ -260,23 +266,35 @@ final class RealSite implements Site, AutoCloseable {
     @Override
     public boolean holdsWithin(int millis, BooleanSupplier condition) {
         machines.forEach(this::awaitLaunch);
-        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - end >= 0) {
-                return false;
-            }
-            pause(POLL);
+        // A failure of the condition ends the sequence. `Eventually` would take it for "not yet".
+        List<Throwable> failures = new ArrayList<>();
+        try {
+            Eventually.holds("the operator's condition", Duration.ofMillis(millis), () -> {
+                try {
+                    return condition.getAsBoolean();
+                } catch (RuntimeException | AssertionError e) {
+                    return failures.add(e);
+                }
+            });
+        } catch (Eventually.TimedOut _) {
+            return false;
+        }
+        if (!failures.isEmpty()) {
+            throw new AssertionError(failures.getFirst().getMessage(), failures.getFirst());
         }
         return true;
     }
 
-    private static void pause(Duration time) {
-        try {
-            Thread.sleep(time);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError("the operator was interrupted", e);
-        }
+    private void watchServers(Duration time) {
+        Eventually.stays("no server fails", time, () -> {
+            machines.forEach(this::runs);
+            return true;
+        });
+    }
+
+    /// Chooses the moment of a kill. No result depends on the delay.
+    private void delayKill(int maxMillis) {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(random.nextInt(maxMillis)));
     }
 
     // ---- clients
@@ -346,7 +364,7 @@ final class RealSite implements Site, AutoCloseable {
             return false;
         }
         // As in the simulation, the other servers first notice which ones have stopped.
-        pause(Duration.ofSeconds(2));
+        watchServers(Duration.ofSeconds(2));
         var arguments = new ArrayList<Object>(List.of(configOf(server), "--yes"));
         if (keepsMembers) {
             arguments.add("--keep-members");
@@ -354,19 +372,32 @@ final class RealSite implements Site, AutoCloseable {
         if (allowsEmpty) {
             arguments.add("--allow-empty");
         }
-        return succeeds(server, "recover", arguments);
+        if (recoveredEpoch > 0) {
+            // The runbook "The majority is lost" asks for this: a lost server may have that epoch.
+            arguments.addAll(List.of("--epoch", RecoveryEpochs.above(recoveredEpoch, new ServerId(server))));
+        }
+        Command.Outcome outcome = quorate(server, "recover", arguments);
+        Matcher printed = RECOVERED.matcher(outcome.out());
+        if (printed.find()) {
+            recoveredEpoch = Long.parseLong(printed.group(1));
+        }
+        return outcome.exitCode() == 0;
     }
 
     private Path configOf(int server) {
         return ensemble.member(server).config();
     }
 
-    /// A command may refuse, but not crash.
     private boolean succeeds(int server, String command, List<Object> arguments) {
+        return quorate(server, command, arguments).exitCode() == 0;
+    }
+
+    /// A command may refuse, but not crash.
+    private Command.Outcome quorate(int server, String command, List<Object> arguments) {
         Command.Outcome outcome = run(server, "quorate", command, arguments);
         counters.count("quorate " + command + ": exit code " + outcome.exitCode());
         assertThat(outcome.err()).as("errors of quorate %s", command).doesNotContain("\tat io.quorate.");
-        return outcome.exitCode() == 0;
+        return outcome;
     }
 
     private Command.Outcome run(int server, String script, Object... arguments) {

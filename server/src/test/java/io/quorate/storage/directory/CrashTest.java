@@ -26,7 +26,7 @@ class CrashTest {
     @Test
     void acknowledgedStateSurvivesPartialLossOfUnsyncedData() {
         for (int end = 1; end <= OPERATIONS; end++) {
-            for (int seed = 0; seed < 3; seed++) {
+            for (int seed = 0; seed < (Variants.ALL ? 3 : 1); seed++) {
                 FixedWorkload workload = new FixedWorkload().runUntilPowerLoss(end);
                 workload.disk().crash(new Random(seed * 1000L + end), Unsynced.EITHER);
                 workload.checkStart("power lost at operation " + end + ", seed " + seed);

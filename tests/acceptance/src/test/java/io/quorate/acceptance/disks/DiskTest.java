@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Disks fill up while clients write, and no file may be deleted. The affected server logs the error and exits, and the
@@ -45,7 +46,9 @@ final class DiskTest extends OnTestbed {
                         "true"));
     }
 
+    /// The next test fills the disk of a follower, and then all disks.
     @Test
+    @Tag("long")
     void aLeaderWhoseDiskIsFullEndsAndComesBackWithEverything() throws Exception {
         Ensemble ensemble = three("5000");
         Member leader = ensemble.member(3).asProcess();

@@ -69,7 +69,9 @@ final class OneServerTest extends OnTestbed {
         aStoppedServerHealsAtItsStart(new FileFault(Harm.FLIPPED_BIT, Target.NEWEST_LOG), Mode.LEADER);
     }
 
+    /// `CatchUpTest` and `RunbooksTest` also empty a server.
     @Test
+    @Tag("long")
     void aFollowerThatHasLostAllFilesRejoins() throws Exception {
         aStoppedServerHealsAtItsStart(FileFault.EMPTY_DIRECTORY, Mode.FOLLOWER);
     }

@@ -11,6 +11,7 @@ import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.harness.TreeImage;
+import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +20,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// A server that was down, behind or ahead ends up with the same data as its peers.
 final class CatchUpTest extends OnTestbed {
@@ -51,10 +52,14 @@ final class CatchUpTest extends OnTestbed {
         assertThat(image.znodes()).hasSize(1 + 100 + 10 + 1_000);
     }
 
+    static List<Flavor> learners() {
+        return Variants.of(List.of(Flavor.APACHE), List.of(Flavor.QUORATE));
+    }
+
     /// After their restart, the peers no longer have the missed txns in memory. A few large znodes make a snapshot
     /// expensive.
     @ParameterizedTest
-    @EnumSource(names = {"QUORATE", "APACHE"})
+    @MethodSource("learners")
     void txnsNoLongerInMemoryComeFromTheLogAndNotAsASnapshot(Flavor learner) throws Exception {
         List<Flavor> flavors = List.of(Flavor.QUORATE, Flavor.QUORATE, learner);
         Ensemble ensemble = testbed.ensemble(flavors, Map.of("snapCount", "200", "commitLogCount", "500"))

@@ -336,7 +336,9 @@ final class SnapshotCommandsTest extends OnTestbed {
         assertThat(answer.statusCode()).isEqualTo(200);
     }
 
+    /// A control, which runs no code of Quorate.
     @Test
+    @Tag("long")
     void apachesServerRefusesInTheSameWay() throws Exception {
         Member server = alone(APACHE);
         assertThat(snapshot(server, "").statusCode()).isEqualTo(401);

@@ -17,11 +17,16 @@ import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.MalformedConfigException;
 import io.quorate.zab.quorum.Member;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// This server's view of the ensemble's membership: the active configuration, the last proposed one, and the
 /// transitions between them.
 public final class Membership {
+    /// Bounds the memory, because a peer can send any text.
+    private static final int MAX_COMPARED_TEXTS = 16;
+
     private final Settings settings;
     private final History history;
     private final Election election;
@@ -40,6 +45,10 @@ public final class Membership {
 
     /// Whether the proposed configuration is from {@link #learnMissedProposal}.
     private boolean hasMissedProposal;
+
+    /// The results of {@link #hasVotersOf}. Comparing in each step of a roll call took a third of a
+    /// waiting server's time in simulation.
+    private final Map<String, Boolean> comparedTexts = new HashMap<>();
 
     public Membership(
             Settings settings,
@@ -233,6 +242,13 @@ public final class Membership {
 
     /// Whether every voter in another server's configuration is a voter here too.
     public boolean hasVotersOf(String text) {
+        if (comparedTexts.size() > MAX_COMPARED_TEXTS) {
+            comparedTexts.clear();
+        }
+        return comparedTexts.computeIfAbsent(text, this::compareVoters);
+    }
+
+    private boolean compareVoters(String text) {
         try {
             return text.isEmpty()
                     || text.equals(config().text())
@@ -248,6 +264,7 @@ public final class Membership {
         // A standalone server keeps no dynamic configuration.
         if (settings.membership().reconfigurable() && !settings.standalone() && !next.equals(configurations)) {
             configurations = next;
+            comparedTexts.clear();
             election.setConfigurations(next);
             outbox.emit(new Effect.SaveConfigurations(next));
         }

@@ -31,6 +31,7 @@ import io.quorate.tree.Tree;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,7 @@ final class Proposer {
 
     private final Settings settings;
     private final Supplier<Settings> reloaded;
+    private final LongConsumer skipEpochsUpTo;
     private final History history;
     private final Membership membership;
     private final PeerTxnLimits peerTxnLimits;
@@ -60,6 +62,7 @@ final class Proposer {
     Proposer(ServerContext context, OutstandingProposals proposals, GlobalSessions sessions) {
         settings = context.settings();
         reloaded = context::settings;
+        skipEpochsUpTo = context::recordAcceptedEpoch;
         history = context.history();
         membership = context.membership();
         peerTxnLimits = context.peerTxnLimits();
@@ -144,6 +147,11 @@ final class Proposer {
             closeSession(write.session());
             return;
         }
+        if (txn.type() == OpCode.RECONFIG
+                && nextZxid.value() <= membership.config().version()) {
+            stepDownForHigherEpoch();
+            return;
+        }
         if (txn instanceof Txn.CloseSession) {
             sessions.setClosing(write.session());
         }
@@ -151,6 +159,16 @@ final class Proposer {
         if (!from.equals(settings.self())) {
             proposals.early().onForwardedWrite();
         }
+    }
+
+    /// Configuration files can outlast their data, and no server activates a lower version than it
+    /// has. The reconfig is sent again to the next leader. The epoch to skip is not saved as
+    /// accepted, because this server could then not follow a ZooKeeper leader with a lower one.
+    private void stepDownForHigherEpoch() {
+        Zxid version = new Zxid(membership.config().version());
+        skipEpochsUpTo.accept(version.epoch());
+        proposals.close();
+        failure = Sentence.of("a reconfiguration needs an epoch above the configuration's version %s", version);
     }
 
     private Txn prepare(PeerMessage.Forward write) {

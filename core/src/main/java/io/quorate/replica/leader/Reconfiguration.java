@@ -31,6 +31,9 @@ final class Reconfiguration {
     /// With `standaloneEnabled`, a single remaining voter would run standalone, without elections.
     private static final int MIN_VOTERS_IF_STANDALONE_ENABLED = 2;
 
+    /// A version from an edited file must not use up the epochs.
+    private static final Zxid MAX_VERSION_TO_SKIP = Zxid.startOf(Integer.MAX_VALUE / 2);
+
     private final Settings settings;
     private final Membership membership;
     private final PeerSoftware software;
@@ -54,6 +57,7 @@ final class Reconfiguration {
         try {
             requested = requestedConfig(request).withVersion(zxid.value());
             checkSecurePorts(requested);
+            checkVersion(zxid);
         } catch (MalformedConfigException e) {
             outbox.warn("A reconfiguration was refused: " + e.getMessage());
             return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
@@ -95,6 +99,17 @@ final class Reconfiguration {
         }
         checkAddresses(requested);
         return requested;
+    }
+
+    private void checkVersion(Zxid zxid) throws Refused {
+        Zxid active = new Zxid(membership.config().version());
+        if (zxid.isAtMost(active) && active.isAfter(MAX_VERSION_TO_SKIP)) {
+            throw new Refused(
+                    ErrorCode.BAD_VERSION,
+                    ("the configuration's version %s is too high. Stop all servers, and replace dynamicConfigFile"
+                                    + " in each zoo.cfg with the server.N lines")
+                            .formatted(active));
+        }
     }
 
     /// Without `multiAddress.enabled`, ZooKeeper cannot parse several addresses for a server and would fail to start.

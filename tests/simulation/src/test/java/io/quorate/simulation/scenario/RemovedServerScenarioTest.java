@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ErrorCode;
 import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.simulation.operator.Members;
 import io.quorate.simulation.world.Membership;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// A removed server returns with its old data. Its own configuration no longer lists it, so the
-/// operator rewrites `zoo.cfg`, which then has no version.
+/// A removed server returns. Its own configuration no longer lists it, so the operator rewrites
+/// `zoo.cfg`, which then has no version.
 final class RemovedServerScenarioTest {
     private static Scenario reconfigurable(int voters, int spares) {
         return Scenario.of(voters, settings -> settings.membership = new Membership(true, 0, spares, false, 0));
@@ -66,5 +69,42 @@ final class RemovedServerScenarioTest {
 
         scenario.assertConverges();
         assertThat(scenario.members()).containsExactly(1);
+    }
+
+    /// Server 2 has missed the removal of servers 1 and 2, but remembers that server 1 had data.
+    @Test
+    void anEmptyOneElectsNoOutdatedServerThatRemembersIt() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();
+        ensemble.site.configure(4, new Members(List.of(1, 2, 3), List.of(4)));
+        ensemble.serve(4);
+        ensemble.stop(2);
+        assertThat(ensemble.site.reconfigure(3, new Members(List.of(3, 4), List.of())))
+                .isTrue();
+        ensemble.write(3, 2);
+        ensemble.stop(3, 4);
+        ensemble.empty(1);
+        ensemble.site.configure(1, new Members(List.of(3, 4), List.of(1)));
+
+        ensemble.assertWait(1, 2);
+
+        ensemble.assertServe(Set.of(1, 2), 1, 3, 4);
+    }
+
+    /// Server 1 sees what a removed server sees when it meets an outdated one. But here its own list
+    /// is outdated, and the ensemble needs its vote.
+    @Test
+    void anEmptyMemberWithItsFirstListElectsAVoterThatTheListLacks() {
+        Members first = new Members(List.of(2, 3), List.of(1));
+        ForkedEnsemble ensemble = new ForkedEnsemble(true, first).begun();
+        ensemble.site.configure(4, new Members(List.of(2, 3), List.of(1, 4)));
+        ensemble.serve(4);
+        assertThat(ensemble.site.reconfigure(3, ForkedEnsemble.THREE)).isTrue();
+        assertThat(ensemble.site.reconfigure(3, new Members(List.of(1, 4), List.of())))
+                .isTrue();
+        ensemble.stop(2, 3);
+        ensemble.empty(1);
+        ensemble.site.configure(1, first);
+
+        ensemble.assertServe(Set.of(1), 1, 4);
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.simulation.zookeeper;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 import io.quorate.replica.Effect;
@@ -30,6 +31,7 @@ final class ModelElection {
     private final Consumer<Effect> effects;
     private final Map<ServerId, ReceivedVote> received = new TreeMap<>();
     private final Map<ServerId, ReceivedVote> outOfElection = new TreeMap<>();
+    private final Map<ServerId, Long> answeredAtNanos = new TreeMap<>();
     private ServerState state = ServerState.LOOKING;
     private long round;
     private Vote initial;
@@ -99,12 +101,28 @@ final class ModelElection {
             if (isLooking) {
                 send(from, state, current);
             }
-        } else if (!config.isVoter(from) || !config.isVoter(vote.leader())) {
-            send(from, ServerState.LOOKING, proposal);
+        } else if (!config.isVoter(from)) {
+            answerNonVoter(from, notification, nowNanos);
+        } else if (!config.isVoter(vote.leader())) {
+            // The vote is ignored, but its sender still learns of a later round.
+            if (isLooking && vote.round() < round) {
+                send(from, ServerState.LOOKING, proposal);
+            }
         } else if (isLooking) {
             onLookingVote(from, vote, nowNanos);
         } else if (notification.state() != ServerState.OBSERVING) {
             onSettledVote(from, new ReceivedVote(vote, notification.state()));
+        }
+    }
+
+    /// ZooKeeper answers each time, and so does the sender if it takes this server for a voter. Two
+    /// real servers then exchange the same votes without end. Two models leave out the repetitions.
+    private void answerNonVoter(ServerId from, ElectionNotification notification, long nowNanos) {
+        Long last = answeredAtNanos.get(from);
+        boolean isModel = notification.capabilities().equals(PeerCapabilities.NONE);
+        if (!isModel || last == null || nowNanos - last >= FIRST_REPEAT_NANOS) {
+            answeredAtNanos.put(from, nowNanos);
+            send(from, ServerState.LOOKING, proposal);
         }
     }
 

@@ -6,8 +6,12 @@ import io.quorate.model.Acl;
 import io.quorate.model.StoredStat;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.snapshot.ZnodeImage;
+import io.quorate.replica.Effect;
+import io.quorate.simulation.operator.Members;
+import io.quorate.simulation.operator.Software;
 import io.quorate.simulation.world.ZooKeeperBug;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -168,5 +172,30 @@ final class MixedEnsembleScenarioTest {
                         && scenario.isServing(2)
                         && scenario.tree(1).digest().equals(scenario.tree(2).digest()));
         assertThat(scenario.tree(2).find("/last")).isNotNull();
+    }
+
+    /// The leader is removed by editing `zoo.cfg`, and server 1 is the first to restart.
+    @ParameterizedTest
+    @EnumSource(names = "ZOOKEEPER")
+    void aZooKeeperThatDoesNotListTheLeaderCausesNoFloodOfVotes(Software others) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        SimulatedSite site = (others == Software.ZOOKEEPER ? ensemble.begunByZooKeeper() : ensemble.begun()).site;
+        ensemble.stop(1);
+        site.install(1, Software.ZOOKEEPER);
+        site.configure(1, new Members(List.of(1, 2), List.of()));
+        AtomicInteger votes = new AtomicInteger();
+        site.scenario().watch(1, Match.emits(Effect.SendNotification.class).and(_ -> {
+            assertThat(votes.incrementAndGet()).isLessThan(1000);
+            return false;
+        }));
+
+        ensemble.assertWait(1);
+        if (site.takesClients(others)) {
+            ensemble.write(3, 2);
+        }
+
+        assertThat(site.serves(3)).isTrue();
+        ensemble.stop(2);
+        ensemble.assertWait(1, 3);
     }
 }

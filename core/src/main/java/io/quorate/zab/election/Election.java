@@ -41,6 +41,7 @@ public final class Election {
     private final ElectionOutput output;
     private final ResendBackoff backoff;
     private final Notifier notifier;
+    private final Echoes echoes;
     private Configurations configurations;
     private VoteOrder order;
 
@@ -86,6 +87,7 @@ public final class Election {
         this.configurations = configurations;
         this.output = output;
         this.backoff = backoff;
+        echoes = new Echoes(self, backoff.first() / 2);
         notifier = new Notifier(self, this, configurations, maxTxnBytes, output);
         order = new VoteOrder(configurations);
         thisRound = new ReceivedVotes(configurations);
@@ -138,6 +140,7 @@ public final class Election {
         alone = false;
         lastContactNanos = nowNanos;
         lastCount = null;
+        echoes.clear();
         round++;
         thisRound.clear();
         outOfElection.clear();
@@ -313,6 +316,9 @@ public final class Election {
                     && (!searching || notifier.mayAnswer(from, nowNanos, backoff.first() / 2))) {
                 output.send(from, notifier.notification(state, withRound(currentVote, round)));
             }
+            return;
+        }
+        if (!echoes.admit(from, notification, nowNanos)) {
             return;
         }
         if (!from.equals(self)) {

@@ -176,7 +176,7 @@ final class MixedEnsembleScenarioTest {
 
     /// The leader is removed by editing `zoo.cfg`, and server 1 is the first to restart.
     @ParameterizedTest
-    @EnumSource(names = "ZOOKEEPER")
+    @EnumSource(names = {"ZOOKEEPER", "QUORATE"})
     void aZooKeeperThatDoesNotListTheLeaderCausesNoFloodOfVotes(Software others) {
         ForkedEnsemble ensemble = new ForkedEnsemble(false);
         SimulatedSite site = (others == Software.ZOOKEEPER ? ensemble.begunByZooKeeper() : ensemble.begun()).site;

@@ -3,6 +3,7 @@ package io.quorate.protocol.peer;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.JuteWriter;
+import io.quorate.protocol.MalformedException;
 import java.util.List;
 
 /// The history on a server's disk, whether or not the server may vote with it. Part of a {@link PeerReport}, encoded in
@@ -14,6 +15,8 @@ import java.util.List;
 /// @param votes whether the server votes with this history
 /// @param written whether a client has ever changed the tree. Damaged files count as written
 /// @param provisional whether the history may have been begun by mistake, because it is unwritten or young
+/// @param knownEpoch the highest epoch that the server's files or its roll call show; 0 if unknown.
+///     Release 0.5.0 does not send it
 public record HistorySummary(
         Origin origin,
         long epoch,
@@ -22,7 +25,19 @@ public record HistorySummary(
         boolean votes,
         boolean damaged,
         boolean written,
-        boolean provisional) {
+        boolean provisional,
+        long knownEpoch) {
+    public HistorySummary(
+            Origin origin,
+            long epoch,
+            Zxid last,
+            Zxid committed,
+            boolean votes,
+            boolean damaged,
+            boolean written,
+            boolean provisional) {
+        this(origin, epoch, last, committed, votes, damaged, written, provisional, 0);
+    }
 
     /// Tells histories apart. Their epochs and zxids repeat, and cannot do that.
     ///
@@ -46,11 +61,12 @@ public record HistorySummary(
     }
 
     public HistorySummary withOrigin(Origin other) {
-        return new HistorySummary(other, epoch, last, committed, votes, damaged, written, provisional);
+        return new HistorySummary(other, epoch, last, committed, votes, damaged, written, provisional, knownEpoch);
     }
 
     public HistorySummary withEnd(long otherEpoch, Zxid otherLast) {
-        return new HistorySummary(origin, otherEpoch, otherLast, committed, votes, damaged, written, provisional);
+        return new HistorySummary(
+                origin, otherEpoch, otherLast, committed, votes, damaged, written, provisional, knownEpoch);
     }
 
     /// Whether this history would win an election against `other`.
@@ -77,6 +93,7 @@ public record HistorySummary(
         out.writeLong(last.value());
         out.writeLong(committed.value());
         List.of(votes, damaged, written, provisional).forEach(out::writeBoolean);
+        out.writeLong(knownEpoch);
     }
 
     static HistorySummary read(JuteReader in) {
@@ -88,6 +105,16 @@ public record HistorySummary(
                 in.readBoolean(),
                 in.readBoolean(),
                 in.readBoolean(),
-                in.readBoolean());
+                in.readBoolean(),
+                readKnownEpoch(in));
+    }
+
+    private static long readKnownEpoch(JuteReader in) {
+        long epoch = in.remaining() == 0 ? 0 : in.readLong();
+        if (epoch < 0 || epoch > Integer.MAX_VALUE) {
+            throw new MalformedException(
+                    "history with the known epoch " + epoch + "; expected 0 to " + Integer.MAX_VALUE);
+        }
+        return epoch;
     }
 }

@@ -91,6 +91,11 @@ public record PeerReport(
                 own);
     }
 
+    /// A new leader must choose a higher epoch than this one.
+    public long knownEpoch() {
+        return history == null ? 0 : history.knownEpoch();
+    }
+
     public Fork forkOrNone() {
         return fork == null ? Fork.NONE : fork;
     }

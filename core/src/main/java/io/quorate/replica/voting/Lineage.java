@@ -60,6 +60,9 @@ public final class Lineage {
     /// From the last LEADERINFO. If it is 0, only notifications can tell the id, and they may be late or lost.
     private long leadersId;
 
+    /// The highest epoch that a voter knew in a roll call. The next quorum may lack that voter.
+    private long rollCallEpoch;
+
     Lineage(
             Settings settings,
             Recovered.ReadablePart readable,
@@ -121,7 +124,8 @@ public final class Lineage {
                     false,
                     true,
                     true,
-                    false);
+                    false,
+                    knownEpoch(Math.max(readable.last().epoch(), marks.lastEpoch())));
         }
         Stat root = rootOf(history.tree()).stat();
         boolean isWritten = root.pzxid() > 0 || root.mzxid() > 0 || root.numChildren() > 1;
@@ -135,7 +139,18 @@ public final class Lineage {
                 state instanceof VotingState.Voting,
                 false,
                 isWritten,
-                reports.recoveredEpoch() == 0 && fork.current().kind() == Fork.Kind.ALONE && (isYoung || !isWritten));
+                reports.recoveredEpoch() == 0 && fork.current().kind() == Fork.Kind.ALONE && (isYoung || !isWritten),
+                knownEpoch(0));
+    }
+
+    /// The epochs of an open fork are not the ensemble's.
+    private long knownEpoch(long inDamagedFiles) {
+        long own = fork.isOpen() ? 0 : Math.max(history.acceptedEpoch(), inDamagedFiles);
+        return Math.min(Math.max(own, rollCallEpoch), Integer.MAX_VALUE);
+    }
+
+    void onRollCall(RollCall call) {
+        rollCallEpoch = call.knownEpoch();
     }
 
     Progress epochs() {
@@ -210,6 +225,7 @@ public final class Lineage {
 
     /// The election is over, so the histories that it has shown are out of date.
     void onSynchronized() {
+        rollCallEpoch = 0;
         notifications.values().removeIf(last -> last.state() == ServerState.LOOKING);
     }
 

@@ -89,6 +89,12 @@ final class Marks {
         return marks.getOrDefault(self, Mark.NONE);
     }
 
+    /// The last epoch that this server has seen established.
+    long lastEpoch() {
+        return Math.max(
+                own().zxid().epoch(), epochs.isEmpty() ? 0 : epochs.getLast().epoch());
+    }
+
     Progress toSave() {
         return new Progress(marks, epochs);
     }

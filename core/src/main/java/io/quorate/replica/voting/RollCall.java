@@ -138,6 +138,13 @@ final class RollCall {
                         .thenComparingLong(answer -> answer.history().origin().historyId()));
     }
 
+    long knownEpoch() {
+        return answers.stream()
+                .mapToLong(answer -> answer.history().knownEpoch())
+                .max()
+                .orElse(0);
+    }
+
     private boolean mayLead(Answer answer) {
         return configurations.current().mayLead(answer.voter());
     }

@@ -351,6 +351,7 @@ public final class Standing {
         // The answer of a voter that has left since still holds, but the operator cannot use that voter.
         RollCall call = lineage.rollCall(own, report, peers, voter -> isFork && peers.answerOf(voter) == null);
         if (membership.configurations().isVoter(self) && call.isNeeded() && call.impasse(mayStartEmpty) == null) {
+            lineage.onRollCall(call);
             if (isFork) {
                 forks.onRollCall(call.best());
             } else if (right.acceptRollCall(call.best(), own)) {

@@ -110,6 +110,15 @@ final class TaggedFieldsTest {
     }
 
     @Test
+    void aHistoryOfAnEarlierReleaseHasNoKnownEpoch() {
+        String fields = "00000007 00000009 00 00000000 00000000  00000009 0000002c" + "00".repeat(0x2c);
+
+        assertThat(read(NOTIFICATION, block(fields)).report().history())
+                .extracting(HistorySummary::knownEpoch)
+                .isEqualTo(0L);
+    }
+
+    @Test
     void negativeTimeoutMeansNoHeartbeats() {
         assertThat(read(LEADER_INFO, block("00000003 00000004 ffffffff"))).isEqualTo(TaggedFields.NONE);
     }
@@ -134,7 +143,7 @@ final class TaggedFieldsTest {
         var vote = new Vote(new ServerId(3), Zxid.of(2, 5), 1, 2);
         var plain = new ElectionNotification(ServerState.FOLLOWING, vote, 2, "version=0");
         var history = new HistorySummary(
-                new HistorySummary.Origin(6, 7), 2, Zxid.of(2, 5), Zxid.of(2, 8), true, false, true, false);
+                new HistorySummary.Origin(6, 7), 2, Zxid.of(2, 5), Zxid.of(2, 8), true, false, true, false, 9);
         var full = new ElectionNotification(
                 ServerState.FOLLOWING,
                 vote,

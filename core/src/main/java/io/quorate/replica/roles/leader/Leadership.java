@@ -40,7 +40,8 @@ public final class Leadership {
         this.context = context;
         this.pipeline = pipeline;
         boolean alone = context.election().leadsAlone();
-        long acceptedEpoch = context.maxAcceptedEpoch();
+        long acceptedEpoch =
+                Math.max(context.maxAcceptedEpoch(), context.standing().report().knownEpoch());
         discovery = new Discovery(
                 context.oracle().quorumConfigs(!alone),
                 context.settings().self(),

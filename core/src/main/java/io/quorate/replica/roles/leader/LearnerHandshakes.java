@@ -79,7 +79,10 @@ final class LearnerHandshakes {
         if (isMember(info.server())) {
             context.recordAcceptedEpoch(info.acceptedEpoch());
         }
-        discovery.onLearnerInfo(info.server(), info.observer(), info.acceptedEpoch());
+        discovery.onLearnerInfo(
+                info.server(),
+                info.observer(),
+                Math.max(info.acceptedEpoch(), info.report().knownEpoch()));
         leadership.phase().onAdmitted(learner, info);
     }
 

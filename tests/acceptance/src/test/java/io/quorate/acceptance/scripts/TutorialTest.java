@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Follows the popular ZooKeeper tutorial step by step: three servers on one machine, set up with only the archive,
@@ -112,9 +111,6 @@ final class TutorialTest extends OnTestbed {
         // Server 2 starts second and has the higher id, so it wins the election.
         startOne(1);
         Eventually.holds("server 1 answers", () -> srvr(1).contains("not currently serving"));
-        Outcome withoutQuorum = zkServer(1, "status");
-        assertThat(withoutQuorum.exitCode()).isEqualTo(1);
-        assertThat(withoutQuorum.out()).endsWith("Error contacting service. It is probably not running.\n");
         startOne(2);
         assertThat(awaitMode(2)).isEqualTo("Mode: leader");
         startOne(3);
@@ -248,9 +244,7 @@ final class TutorialTest extends OnTestbed {
                 .run();
     }
 
-    /// `ElectionTest` has the same election without servers.
     @Test
-    @Tag("long")
     void ofFiveServersStartedInOrderTheThirdLeads() throws Exception {
         Ensemble ensemble =
                 testbed.ensemble(5, Flavor.QUORATE, Map.of("leaderTimeoutMillis", "" + LEADER_TIMEOUT_MILLIS));

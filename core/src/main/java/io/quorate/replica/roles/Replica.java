@@ -214,6 +214,7 @@ public final class Replica {
         recordTxnLimit(from, notification.capabilities());
         context.leaderTimeout().onNotification(from, notification);
         if (!acceptReport(from, notification)) {
+            context.election().onIgnored(from);
             return;
         }
         if (role instanceof Looking looking) {

@@ -23,6 +23,9 @@ public final class OwnFork {
     private final ReplicaClock clock;
     private final Outbox outbox;
 
+    /// The members that the history had recorded when this server started.
+    private final String recordedConfig;
+
     private Fork record;
     private Fork saved;
 
@@ -41,6 +44,7 @@ public final class OwnFork {
         this.membership = membership;
         this.clock = clock;
         this.outbox = outbox;
+recordedConfig = recovered.tree().configText();
         // Otherwise an operator has deleted the history, and has left the record behind.
         boolean hasHistory = history.currentEpoch() > 0 || history.lastLogged().isAfter(Zxid.ZERO);
         saved = isEnabled() ? recovered.fork() : Fork.NONE;
@@ -125,19 +129,30 @@ public final class OwnFork {
             // The leader that gave this server the name may still run.
             boolean wasLearner = record.kind() != Fork.Kind.RESTORE && !record.hasBase() && !record.written();
             set((wasLearner && settings.standalone() ? record.renamed(newIdentity()) : record).continuedIn(epoch));
-        } else if (configurations.voterIds().equals(self)
-                || (history.currentEpoch() > 0 && hasOnlyWeight(configurations))) {
+        } else if (isOnlyVoter(configurations) && !hasAgreedMembers()) {
             set(Fork.begin(Fork.Kind.ALONE, epoch, newIdentity())
                     .withBase(history.currentEpoch(), history.lastLogged()));
         }
     }
 
-    private boolean hasOnlyWeight(Configurations configurations) {
-        return configurations.isQuorum(List.of(settings.self()))
-                && configurations.voterIds().stream()
-                                .filter(configurations.current()::mayLead)
-                                .count()
-                        == 1;
+    /// An empty server with the weights of an abandoned recovery is none, so that it yields to the other voters.
+    private boolean isOnlyVoter(Configurations configurations) {
+        List<ServerId> self = List.of(settings.self());
+        List<ServerId> voters = configurations.voterIds();
+        return voters.equals(self) || (history.currentEpoch() > 0 && configurations.isQuorum(self)
+                && voters.stream().filter(configurations.current()::mayLead).toList().equals(self));
+    }
+
+    /// Whether a reconfiguration in this history has set the members. The former voters have then agreed to them.
+    private boolean hasAgreedMembers() {
+        EnsembleConfig config = membership.config();
+        Zxid version = new Zxid(config.version());
+        if (settings.standalone() || version.epoch() == 0 || version.isEpochStart() || version.isAfter(history.lastLogged())) {
+            return false;
+        }
+        // The version is in the name of a file, which an operator can edit.
+        EnsembleConfig recorded = membership.tryParse(recordedConfig);
+        return recorded == null || recorded.version() != config.version() || recorded.isQuorum(List.of(settings.self()));
     }
 
     private long newIdentity() {

@@ -1,5 +1,7 @@
 package io.quorate.replica.voting;
 
+import io.quorate.protocol.peer.HistorySummary;
+import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.Fork;
@@ -31,7 +33,8 @@ public record ForkConfigs(
     /// configuration files of a recovery stay when the operator gives up its data.
     private boolean isOrphaned() {
         Zxid version = new Zxid(membership.config().version());
-        return version.isEpochStart() && version.epoch() > Math.max(history.acceptedEpoch(), reports.recoveredEpoch());
+        long reached = version.epoch() < reports.recoveredEpoch() ? history.currentEpoch() : Math.max(history.acceptedEpoch(), reports.recoveredEpoch());
+return version.isEpochStart() && version.epoch() > reached;
     }
 
     /// Whether this server may adopt a newer configuration from that notification.
@@ -44,8 +47,8 @@ public record ForkConfigs(
         return history.currentEpoch() == 0 || config == null || !isMadeBy(theirs, config) || hasMissed(theirs, config);
     }
 
-    /// Whether `config` is from a reconfiguration that continues this server's history. An ensemble may have shrunk
-    /// to one voter while this server was down.
+    /// Whether `config` is from a reconfiguration that continues this server's history. An operator may have made
+    /// the survivor of an outage the only voter, and then added this server again.
     private boolean hasMissed(Fork theirs, EnsembleConfig config) {
         return !new Zxid(config.version()).isEpochStart()
                 && theirs.kind() == Fork.Kind.ALONE
@@ -59,14 +62,22 @@ public record ForkConfigs(
     }
 
     void onLeavingFork() {
+membership.forgetRecoveredTree();
         if (isMadeBy(fork.current(), membership.configurations().newest())) {
             membership.forgetVersion();
         }
     }
 
-    /// The weights of an orphaned configuration could keep this server from following any leader.
+    /// Call before a configuration is adopted from that notification.
     public void onNotification(ElectionNotification notification) {
-        if (notification.state() == ServerState.LEADING) {
+HistorySummary theirs = notification.report().history();
+if (fork.isOpen() && notification.report().forkOrNone().name() != fork.current().name() && (theirs == null || theirs.epoch() > 0)) {
+membership.forgetRecoveredTree();
+}
+// The weights of an orphaned configuration could keep this server from following any leader.
+ServerId leader = notification.vote().leader();
+        if (notification.state() == ServerState.LEADING && membership.config().isVoter(leader) && !membership.config().mayLead(leader)
+&& !notification.report().forkOrNone().open() && notification.vote().peerEpoch() > 0) {
             onLeadersConfig(notification.config());
         }
     }

@@ -1,5 +1,6 @@
 package io.quorate.replica.voting;
 
+import java.util.stream.Stream;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.HistorySummary;
@@ -24,6 +25,7 @@ final class ForkPeers {
     private final Lineage lineage;
     private final Membership membership;
     private final Map<ServerId, Peer> peers = new TreeMap<>();
+private final Map<ServerId, Answer> departed = new TreeMap<>();
 
     /// The name of each member's fork in the first notification since this server's start.
     private final Map<ServerId, Long> firstNames = new TreeMap<>();
@@ -39,6 +41,7 @@ final class ForkPeers {
         ServerId leader = notification.vote().leader();
         HistorySummary theirs = lineage.summaryOf(from);
         Peer before = peers.remove(from);
+departed.remove(from);
         Answer candidate = answerOf(leader);
         // ZooKeeper shows its history only in its vote, and a vote for a fork shows the fork's history.
         boolean isEcho = notification.report().history() == null
@@ -54,12 +57,21 @@ final class ForkPeers {
     }
 
     void onLost(ServerId member) {
-        peers.remove(member);
+        Peer last = peers.remove(member);
+        if (last != null && fork.isOpen()) {
+            departed.put(member, last.answer());
+        }
+    }
+
+    /// The last answers of the voters that have disconnected from this fork.
+    Stream<Answer> departedVoters() {
+        return departed.values().stream().filter(last -> membership.configurations().isVoter(last.voter()));
     }
 
     void forgetFormerMembers() {
-        peers.keySet().removeIf(server -> membership.configurations().member(server) == null);
-        firstNames.keySet().removeIf(server -> membership.configurations().member(server) == null);
+        for (Map<ServerId, ?> known : List.of(peers, departed, firstNames)) {
+known.keySet().removeIf(server -> membership.configurations().member(server) == null);
+}
     }
 
     /// Null if it is not connected.

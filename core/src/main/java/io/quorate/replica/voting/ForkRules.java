@@ -117,7 +117,12 @@ record ForkRules(Answer own) {
         return (hasEmptyBase() && other.history().written()) || (!fork().written() && isWorseThan(other));
     }
 
-    boolean isWorseThan(Answer other) {
+    /// Whether it defers to `other` also while that server is down. The operator stops a server to recover it.
+    boolean awaits(Answer other) {
+        return other.history().written() && !covers(other) && (fork().isOpenRecovery() ? defersTo(other) : hasEmptyBase() || other.hasOwnWrites());
+    }
+
+    private boolean isWorseThan(Answer other) {
         return RANK.compare(other, own) > 0;
     }
 

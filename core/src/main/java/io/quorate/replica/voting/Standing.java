@@ -93,9 +93,7 @@ public final class Standing {
             long historyId = own.origin().historyId();
             fork.onFoundStandalone(historyId == 0 ? own.origin().oldestMillis() : historyId, own.written());
         }
-        if (fork.isOpen()) {
-            membership.forgetRecoveredTree();
-        }
+        
         peers = new ForkPeers(self, fork, lineage, membership);
         forks = new ForkElection(self, recovered, fork, right, lineage, history, membership, reports, peers, oracle);
         configs = new ForkConfigs(fork, forks, history, membership, reports, marks::committed);

@@ -281,6 +281,11 @@ public final class Election {
         }
     }
 
+    /// `peer` is connected, although its notification does not count.
+    public void onIgnored(ServerId peer) {
+        disconnected.remove(peer);
+    }
+
     /// Whether `peer` has disconnected since its last notification.
     public boolean isDisconnected(ServerId peer) {
         return disconnected.contains(peer);

@@ -315,4 +315,17 @@ final class LoneServerScenarioTest {
         ensemble.assertServe(Set.of(1), 1, 2, 3);
         assertThat(ensemble.reportsLostWrites(1)).isTrue();
     }
+
+    @Test
+    void aForkDoesNotWinWhileItsRivalIsStoppedForTheAdvisedRecovery() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        ensemble.runAlone(1, 1);
+        ensemble.runAlone(2, 2);
+        ensemble.assertWait(1, 2);
+        ensemble.assertWait(3);
+
+        ensemble.recover(1, true);
+
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
+    }
 }

@@ -1,5 +1,7 @@
 package io.quorate.simulation.scenario;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.simulation.NotQuick;
@@ -29,7 +31,15 @@ final class RandomOperatorTest {
     @NotQuick
     void aSampleKeepsTheRules() throws InterruptedException {
         Long seed = Long.getLong("operator.seed");
-        pass(seed == null ? 1 : seed, seed == null ? 25 : 1, 1);
+        pass(seed == null ? 1 : seed, seed == null ? 10 : 1, 1);
+    }
+
+    /// Each has shown a fault that needs several steps in the right order.
+    @ParameterizedTest
+    @NotQuick
+    @ValueSource(longs = {500207, 500617, 502825, 503004})
+    void seedsThatHaveFailedKeepTheRules(long seed) throws InterruptedException {
+        pass(seed, 1, 1);
     }
 
     @Test

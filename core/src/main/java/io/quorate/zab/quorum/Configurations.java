@@ -1,5 +1,6 @@
 package io.quorate.zab.quorum;
 
+import java.util.stream.Stream;
 import io.quorate.model.ServerId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -75,6 +76,21 @@ public record Configurations(EnsembleConfig current, EnsembleConfig lastSeen) {
     public @Nullable Member member(ServerId server) {
         Member member = current.member(server);
         return member == null ? lastSeen.member(server) : member;
+    }
+
+    /// The entry on whose ports `server` listens; null if it keeps its ports. A voter that a proposal adds may have
+    /// to lead before the commit, so it moves at once, unless an active member still uses one of these ports.
+    public @Nullable Member listeningEntryOf(ServerId server) {
+        Member entry = member(server);
+        if (entry == null || current.member(server) != null) {
+            return entry;
+        }
+        List<String> wanted = portsOf(entry).toList();
+        return current.members().values().stream().flatMap(Configurations::portsOf).anyMatch(wanted::contains) ? null : entry;
+    }
+
+    private static Stream<String> portsOf(Member member) {
+        return member.addresses().stream().flatMap(at -> Stream.of(at.host() + ":" + at.quorumPort(), at.host() + ":" + at.electionPort()));
     }
 
     /// The newer of the two configurations, which the leader sends to its learners.

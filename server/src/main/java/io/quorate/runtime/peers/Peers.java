@@ -196,7 +196,7 @@ public final class Peers {
                 .flatMap(member -> member.addresses().stream())
                 .map(PeerAddress::host)
                 .collect(Collectors.toUnmodifiableSet());
-        rebind(next.current().member(membership.self()));
+        rebind(next.listeningEntryOf(membership.self()));
         election.setMembers(electionAddresses(next));
     }
 

@@ -238,7 +238,7 @@ final class ServerProcess {
 
     private void configured(Configurations next) {
         configurations = next;
-        Member own = next.current().member(machine.id());
+        Member own = next.listeningEntryOf(machine.id());
         if (own != null) {
             listening = own.addresses();
         }

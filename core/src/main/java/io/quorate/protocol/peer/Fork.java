@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 /// @param hasBase whether the server still has all that it acknowledged up to the base, so that it may vote by
 /// the base
 /// @param written whether this server has acknowledged changes of znodes alone
-/// @param lastWrite the last of these changes, in the report of an open fork; otherwise {@link Zxid#ZERO}
+/// @param lastWrite the last of these changes, while the fork is open. On disk, only a restore over HTTP counts:
+/// the log has the others
 public record Fork(
         long name,
         Kind kind,
@@ -86,7 +87,7 @@ public record Fork(
     }
 
     public Fork ended() {
-        return new Fork(name, kind, firstEpoch, lastEpoch, baseEpoch, baseZxid, hasBase, written, false, lastWrite);
+        return new Fork(name, kind, firstEpoch, lastEpoch, baseEpoch, baseZxid, hasBase, written, false, Zxid.ZERO);
     }
 
     /// What this record says of a directory whose current epoch is `epoch`. A record is saved before its

@@ -211,7 +211,10 @@ public final class Membership {
 
     /// Replaces any proposed configuration with the leader's. Other proposals are not in the leader's history.
     public void adopt(EnsembleConfig leaderConfig) {
-        if (leaderConfig.version() >= config().version()) {
+        if (leaderConfig.version() == config().version()) {
+            // The members can differ if that leader has begun a history of its own. They must not be passed on.
+            update(Configurations.of(config()));
+        } else if (leaderConfig.version() > config().version()) {
             update(new Configurations(config(), leaderConfig));
         }
     }

@@ -44,7 +44,7 @@ public final class OwnFork {
         this.membership = membership;
         this.clock = clock;
         this.outbox = outbox;
-recordedConfig = recovered.tree().configText();
+        recordedConfig = recovered.tree().configText();
         // Otherwise an operator has deleted the history, and has left the record behind.
         boolean hasHistory = history.currentEpoch() > 0 || history.lastLogged().isAfter(Zxid.ZERO);
         saved = isEnabled() ? recovered.fork() : Fork.NONE;
@@ -58,7 +58,7 @@ recordedConfig = recovered.tree().configText();
 
     /// ZooKeeper stays in the fork's epoch if it runs standalone, or if its ensemble has reached the same number.
     private boolean wasWrittenByOtherSoftware(Recovered recovered) {
-        Zxid base = record.baseZxid();
+        Zxid base = record.kind() == Fork.Kind.RECOVERY ? Zxid.startOf(record.firstEpoch()) : record.baseZxid();
         return record.hasBase()
                 && recovered.mayVote()
                 && history.acceptedEpoch() <= record.lastEpoch()
@@ -107,7 +107,8 @@ recordedConfig = recovered.tree().configText();
         boolean hasGrown = change.epoch() == record.lastEpoch()
                 && !change.isEpochStart()
                 && !newest.isQuorum(List.of(settings.self()));
-        return record.withLastWrite(hasGrown ? Zxid.min(change, history.lastWrite()) : history.lastWrite());
+        Zxid last = Zxid.max(history.lastWrite(), Zxid.min(record.lastWrite(), history.lastLogged()));
+        return record.withLastWrite(hasGrown ? Zxid.min(change, last) : last);
     }
 
     public boolean isOpen() {
@@ -139,20 +140,30 @@ recordedConfig = recovered.tree().configText();
     private boolean isOnlyVoter(Configurations configurations) {
         List<ServerId> self = List.of(settings.self());
         List<ServerId> voters = configurations.voterIds();
-        return voters.equals(self) || (history.currentEpoch() > 0 && configurations.isQuorum(self)
-                && voters.stream().filter(configurations.current()::mayLead).toList().equals(self));
+        return voters.equals(self)
+                || (history.currentEpoch() > 0
+                        && configurations.isQuorum(self)
+                        && voters.stream()
+                                .filter(configurations.current()::mayLead)
+                                .toList()
+                                .equals(self));
     }
 
     /// Whether a reconfiguration in this history has set the members. The former voters have then agreed to them.
     private boolean hasAgreedMembers() {
         EnsembleConfig config = membership.config();
         Zxid version = new Zxid(config.version());
-        if (settings.standalone() || version.epoch() == 0 || version.isEpochStart() || version.isAfter(history.lastLogged())) {
+        if (settings.standalone()
+                || version.epoch() == 0
+                || version.isEpochStart()
+                || version.isAfter(history.lastLogged())) {
             return false;
         }
         // The version is in the name of a file, which an operator can edit.
         EnsembleConfig recorded = membership.tryParse(recordedConfig);
-        return recorded == null || recorded.version() != config.version() || recorded.isQuorum(List.of(settings.self()));
+        return recorded == null
+                || recorded.version() != config.version()
+                || recorded.isQuorum(List.of(settings.self()));
     }
 
     private long newIdentity() {
@@ -168,7 +179,7 @@ recordedConfig = recovered.tree().configText();
     /// An operator's snapshot can move a standalone server to the snapshot's epoch.
     public void beforeRestoring(Zxid restored) {
         if (isOpen()) {
-            set(record.continuedIn(restored.epoch()).withWritten(true));
+            set(record.continuedIn(restored.epoch()).withWritten(true).withLastWrite(restored));
         }
     }
 

@@ -1,10 +1,10 @@
 package io.quorate.replica.voting;
 
-import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.Fork;
+import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
@@ -33,8 +33,10 @@ public record ForkConfigs(
     /// configuration files of a recovery stay when the operator gives up its data.
     private boolean isOrphaned() {
         Zxid version = new Zxid(membership.config().version());
-        long reached = version.epoch() < reports.recoveredEpoch() ? history.currentEpoch() : Math.max(history.acceptedEpoch(), reports.recoveredEpoch());
-return version.isEpochStart() && version.epoch() > reached;
+        long reached = version.epoch() < reports.recoveredEpoch()
+                ? history.currentEpoch()
+                : Math.max(history.acceptedEpoch(), reports.recoveredEpoch());
+        return version.isEpochStart() && version.epoch() > reached;
     }
 
     /// Whether this server may adopt a newer configuration from that notification.
@@ -62,7 +64,7 @@ return version.isEpochStart() && version.epoch() > reached;
     }
 
     void onLeavingFork() {
-membership.forgetRecoveredTree();
+        membership.forgetRecoveredTree();
         if (isMadeBy(fork.current(), membership.configurations().newest())) {
             membership.forgetVersion();
         }
@@ -70,14 +72,19 @@ membership.forgetRecoveredTree();
 
     /// Call before a configuration is adopted from that notification.
     public void onNotification(ElectionNotification notification) {
-HistorySummary theirs = notification.report().history();
-if (fork.isOpen() && notification.report().forkOrNone().name() != fork.current().name() && (theirs == null || theirs.epoch() > 0)) {
-membership.forgetRecoveredTree();
-}
-// The weights of an orphaned configuration could keep this server from following any leader.
-ServerId leader = notification.vote().leader();
-        if (notification.state() == ServerState.LEADING && membership.config().isVoter(leader) && !membership.config().mayLead(leader)
-&& !notification.report().forkOrNone().open() && notification.vote().peerEpoch() > 0) {
+        HistorySummary theirs = notification.report().history();
+        if (fork.isOpen()
+                && notification.report().forkOrNone().name() != fork.current().name()
+                && (theirs == null || theirs.epoch() > 0)) {
+            membership.forgetRecoveredTree();
+        }
+        // The weights of an orphaned configuration could keep this server from following any leader.
+        ServerId leader = notification.vote().leader();
+        if (notification.state() == ServerState.LEADING
+                && membership.config().isVoter(leader)
+                && !membership.config().mayLead(leader)
+                && !notification.report().forkOrNone().open()
+                && notification.vote().peerEpoch() > 0) {
             onLeadersConfig(notification.config());
         }
     }

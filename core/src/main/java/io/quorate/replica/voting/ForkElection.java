@@ -217,7 +217,9 @@ public final class ForkElection {
     private boolean hasElectors(ForkRules rules, List<Answer> others) {
         List<ServerId> side = new ArrayList<>(List.of(self));
         peers.voters(peer -> rules.covers(peer.answer())).forEach(other -> side.add(other.voter()));
-        if (countsOtherServers() && others.stream().noneMatch(rules::defersTo) && peers.departedVoters().noneMatch(rules::awaits)) {
+        if (countsOtherServers()
+                && others.stream().noneMatch(rules::defersTo)
+                && peers.departedVoters().noneMatch(rules::awaits)) {
             peers.voters(peer -> !side.contains(peer.answer().voter())
                             && (peer.state() == ServerState.LOOKING || side.contains(peer.leader()))
                             && rules.mayBeElectedBy(peer.answer()))
@@ -406,6 +408,7 @@ public final class ForkElection {
         chosen = null;
         isBaseRefuted = false;
         isOutvoted = false;
+        peers.onSynchronized();
         onPeersChanged();
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.replica.voting;
 
-import java.util.stream.Stream;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.HistorySummary;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The other members that are connected, with their own histories as far as their notifications show them.
@@ -25,7 +25,7 @@ final class ForkPeers {
     private final Lineage lineage;
     private final Membership membership;
     private final Map<ServerId, Peer> peers = new TreeMap<>();
-private final Map<ServerId, Answer> departed = new TreeMap<>();
+    private final Map<ServerId, Answer> departed = new TreeMap<>();
 
     /// The name of each member's fork in the first notification since this server's start.
     private final Map<ServerId, Long> firstNames = new TreeMap<>();
@@ -41,7 +41,7 @@ private final Map<ServerId, Answer> departed = new TreeMap<>();
         ServerId leader = notification.vote().leader();
         HistorySummary theirs = lineage.summaryOf(from);
         Peer before = peers.remove(from);
-departed.remove(from);
+        departed.remove(from);
         Answer candidate = answerOf(leader);
         // ZooKeeper shows its history only in its vote, and a vote for a fork shows the fork's history.
         boolean isEcho = notification.report().history() == null
@@ -65,13 +65,18 @@ departed.remove(from);
 
     /// The last answers of the voters that have disconnected from this fork.
     Stream<Answer> departedVoters() {
-        return departed.values().stream().filter(last -> membership.configurations().isVoter(last.voter()));
+        return departed.values().stream()
+                .filter(last -> membership.configurations().isVoter(last.voter()));
+    }
+
+    void onSynchronized() {
+        departed.clear();
     }
 
     void forgetFormerMembers() {
         for (Map<ServerId, ?> known : List.of(peers, departed, firstNames)) {
-known.keySet().removeIf(server -> membership.configurations().member(server) == null);
-}
+            known.keySet().removeIf(server -> membership.configurations().member(server) == null);
+        }
     }
 
     /// Null if it is not connected.

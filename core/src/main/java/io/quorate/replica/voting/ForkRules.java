@@ -6,6 +6,7 @@ import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.Progress;
 import io.quorate.replica.voting.RollCall.Answer;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
@@ -61,20 +62,24 @@ record ForkRules(Answer own) {
     /// Whether `other` has this fork up to its last write. Copies of a fork share its name, but can differ.
     boolean areWritesOn(Answer other) {
         Zxid write = fork().lastWrite();
-        boolean isRelated = other.fork().name() == fork().name()
-                ? other.fork().lastEpoch() >= write.epoch()
-                : isCopiedTo(other) && hasRecordsSince(write, other);
+        boolean isRelated =
+                other.fork().name() == fork().name() ? other.fork().lastEpoch() >= write.epoch() : isCopiedTo(other);
         return isRelated
                 && write.isAtMost(other.history().last())
-                && other.epochs().stream().noneMatch(start -> start.excludes(write, own.epochs()));
+                && hasRecordsSince(write, other)
+                && other.epochs().stream()
+                        .noneMatch(start -> !own.epochs().contains(start) && start.excludes(write, own.epochs()));
     }
 
-    /// A server keeps the records of only its latest epochs.
-    private static boolean hasRecordsSince(Zxid write, Answer other) {
+    /// Whether `other` would show that it lacks `write`. A server keeps the records of only its latest epochs.
+    private boolean hasRecordsSince(Zxid write, Answer other) {
         Zxid first = other.epochs().isEmpty()
                 ? other.history().last()
                 : other.epochs().getFirst().after();
-        return first.epoch() <= write.epoch();
+        return write.equals(Zxid.ZERO)
+                || first.epoch() <= write.epoch()
+                || write.equals(other.fork().lastWrite())
+                || !Collections.disjoint(own.epochs(), other.epochs());
     }
 
     /// Whether `other` is a copy of this fork with further writes, which an ordinary election could lose.
@@ -119,7 +124,9 @@ record ForkRules(Answer own) {
 
     /// Whether it defers to `other` also while that server is down. The operator stops a server to recover it.
     boolean awaits(Answer other) {
-        return other.history().written() && !covers(other) && (fork().isOpenRecovery() ? defersTo(other) : hasEmptyBase() || other.hasOwnWrites());
+        return other.history().written()
+                && !covers(other)
+                && (fork().isOpenRecovery() ? defersTo(other) : hasEmptyBase() || other.hasOwnWrites());
     }
 
     private boolean isWorseThan(Answer other) {

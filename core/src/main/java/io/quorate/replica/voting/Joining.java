@@ -137,7 +137,7 @@ public final class Joining {
             isUnproven = own.open();
             return;
         }
-        nextFork = theirs.withoutBase().withWritten(false);
+        nextFork = theirs.withoutBase().withWritten(false).withLastWrite(Zxid.ZERO);
         boolean hasOtherName = own.name() != theirs.name();
         boolean mayDiffer = hasOtherName || reports.historyId() != leader.historyId() || (own.open() && own.written());
         // A restore or a recovery gives up txns of the epochs that it has recorded.

@@ -1,7 +1,6 @@
 package io.quorate.replica.voting;
 
 import io.quorate.model.ServerId;
-import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.PeerMessage;
@@ -43,7 +42,7 @@ public final class Standing {
     private final Membership membership;
     private final PeerReports reports;
     private final OwnFork fork;
-    private final ForkPeers peers;
+    private final Impasses impasses;
     private final ForkElection forks;
     private final ForkConfigs configs;
     private final VotingRight right;
@@ -55,7 +54,6 @@ public final class Standing {
     private final Election election;
     private final ReplicaClock clock;
     private final Outbox outbox;
-    private final boolean mayStartEmpty;
     private final boolean isReconfigurable;
 
     private @Nullable Impasse impasse;
@@ -84,7 +82,6 @@ public final class Standing {
         this.election = election;
         this.clock = clock;
         this.outbox = outbox;
-        mayStartEmpty = recovered.mayStartEmpty();
         marks = new Marks(self, recovered, history, membership, reports);
         right = new VotingRight(self, recovered, history, membership, reports, localSessions, outbox);
         lineage = new Lineage(settings, recovered.readable(), history, membership, reports, marks, fork, right, clock);
@@ -93,8 +90,8 @@ public final class Standing {
             long historyId = own.origin().historyId();
             fork.onFoundStandalone(historyId == 0 ? own.origin().oldestMillis() : historyId, own.written());
         }
-        
-        peers = new ForkPeers(self, fork, lineage, membership);
+
+        ForkPeers peers = new ForkPeers(self, fork, lineage, membership);
         forks = new ForkElection(self, recovered, fork, right, lineage, history, membership, reports, peers, oracle);
         configs = new ForkConfigs(fork, forks, history, membership, reports, marks::committed);
         announcer = new MarkAnnouncer(settings, marks, election, clock, outbox, this::updateSupportAndReport);
@@ -113,6 +110,21 @@ public final class Standing {
                 membership,
                 election,
                 outbox,
+                this::publish);
+        impasses = new Impasses(
+                self,
+                recovered.mayStartEmpty(),
+                isReconfigurable,
+                history,
+                membership,
+                election,
+                fork,
+                forks,
+                peers,
+                lineage,
+                right,
+                announcer,
+                this::report,
                 this::publish);
         forks.review();
         updateSupportAndReport();
@@ -277,7 +289,9 @@ public final class Standing {
         boolean mayWin = membership.configurations().isVoter(from) && theirs.epoch() >= theirReport.recoveredEpoch();
         boolean isFork = theirReport.forkOrNone().open();
         // A server without a leader may merely lag behind the first write.
-        boolean isUnused = own.provisional() && !own.written() && (lineage.isLeading() || announcer.isBroadcasting());
+        boolean isUnused = own.provisional()
+                && !own.written()
+                && ((lineage.isLeading() && lineage.hasTxns()) || announcer.isBroadcasting());
         boolean yields = (own.yieldsTo(theirs) && !(isFork && reports.isEnrolled(from)))
                 || (isUnused && theirs.written() && !theirs.damaged() && lineage.isUnrelatedTo(theirReport));
         if (mayWin && yields) {
@@ -321,15 +335,10 @@ public final class Standing {
     /// {@link #onNotification}.
     public boolean holdRollCall() {
         VotingState before = state();
-        Impasse found = null;
-        if (election.isSearching() && history.isIdle() && rollbacks.isEnabled()) {
-            forks.review();
-            ServerId recovered = forks.recoveredLeader();
-            found = recovered == null || lineage.isVoterFor(recovered)
-                    ? callVoters()
-                    : new Impasse(Impasse.Cause.RECOVERED_ALONE, List.of(recovered), recovered, Zxid.ZERO);
+        Impasse found = impasses.find();
+        if (found == null && hasWrongTree && election.isSearching()) {
+            found = new Impasse(Impasse.Cause.WRONG_TREE, List.of(self), self, history.lastLogged());
         }
-        found = found == null ? impasseOfSingleServers() : found;
         if (found != null && election.isSearching() && membership.isObserver()) {
             election.resendBy(clock.nowNanos() + OBSERVER_ASKS_NANOS);
         }
@@ -338,39 +347,6 @@ public final class Standing {
             outbox.emit(new Effect.ImpasseChanged(found));
         }
         return !state().equals(before);
-    }
-
-    private @Nullable Impasse callVoters() {
-        HistorySummary own = lineage.summary();
-        if (lineage.isUndisputed(own) || forks.electableRecovery() != null) {
-            return null;
-        }
-        boolean isFork = fork.isOpen() && !right.isRejoining();
-        // The answer of a voter that has left since still holds, but the operator cannot use that voter.
-        RollCall call = lineage.rollCall(own, report, peers, voter -> isFork && peers.answerOf(voter) == null);
-        if (membership.configurations().isVoter(self) && call.isNeeded() && call.impasse(mayStartEmpty) == null) {
-            lineage.onRollCall(call);
-            if (isFork) {
-                forks.onRollCall(call.best());
-            } else if (right.acceptRollCall(call.best(), own)) {
-                publish();
-            }
-        }
-        RollCall running = lineage.rollCall(own, report, peers, election::isDisconnected);
-        return running.isAwaited() ? running.impasse(mayStartEmpty) : null;
-    }
-
-    private @Nullable Impasse impasseOfSingleServers() {
-        if (!election.isSearching()) {
-            List<ServerId> waiting = forks.waitingPeers();
-            return waiting.isEmpty() || !announcer.isBroadcasting()
-                    ? null
-                    : new Impasse(Impasse.Cause.FORKED, waiting, waiting.getFirst(), Zxid.ZERO);
-        }
-        if (forks.isOutvoted() && forks.guardsWrites()) {
-            return new Impasse(Impasse.Cause.FORKED, List.of(self), self, Zxid.ZERO);
-        }
-        return hasWrongTree ? new Impasse(Impasse.Cause.WRONG_TREE, List.of(self), self, history.lastLogged()) : null;
     }
 
     /// This server begins to lead, or to look for a leader.

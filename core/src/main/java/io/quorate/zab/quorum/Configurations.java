@@ -1,10 +1,10 @@
 package io.quorate.zab.quorum;
 
-import java.util.stream.Stream;
 import io.quorate.model.ServerId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A server's active configuration and the last proposed one. While the proposed one is newer, it is unknown
@@ -86,11 +86,16 @@ public record Configurations(EnsembleConfig current, EnsembleConfig lastSeen) {
             return entry;
         }
         List<String> wanted = portsOf(entry).toList();
-        return current.members().values().stream().flatMap(Configurations::portsOf).anyMatch(wanted::contains) ? null : entry;
+        return current.members().values().stream()
+                        .flatMap(Configurations::portsOf)
+                        .anyMatch(wanted::contains)
+                ? null
+                : entry;
     }
 
     private static Stream<String> portsOf(Member member) {
-        return member.addresses().stream().flatMap(at -> Stream.of(at.host() + ":" + at.quorumPort(), at.host() + ":" + at.electionPort()));
+        return member.addresses().stream()
+                .flatMap(at -> Stream.of(at.host() + ":" + at.quorumPort(), at.host() + ":" + at.electionPort()));
     }
 
     /// The newer of the two configurations, which the leader sends to its learners.

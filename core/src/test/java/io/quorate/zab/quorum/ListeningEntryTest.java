@@ -1,15 +1,17 @@
 package io.quorate.zab.quorum;
 
-import org.junit.jupiter.api.Test;
-import io.quorate.model.ServerId;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.model.ServerId;
+import org.junit.jupiter.api.Test;
 
 final class ListeningEntryTest {
     private static final ServerId ONE = new ServerId(1);
     private static final ServerId TWO = new ServerId(2);
 
     private static Configurations proposing(String lines) throws MalformedConfigException {
-        return Configurations.of(ConfigLines.parse("server.1=a:2881:3881\nversion=1")).propose(ConfigLines.parse(lines + "\nversion=2"));
+        return Configurations.of(ConfigLines.parse("server.1=a:2881:3881\nversion=1"))
+                .propose(ConfigLines.parse(lines + "\nversion=2"));
     }
 
     @Test

@@ -42,7 +42,8 @@ public record ForkFile(ChecksummedFile file) {
                 + "\nlastEpoch "
                 + fork.lastEpoch() + "\nbaseEpoch " + fork.baseEpoch() + "\nbaseZxid "
                 + fork.baseZxid().value()
-                + "\nhasBase " + fork.hasBase() + "\nwritten " + fork.written() + "\nopen " + fork.open() + "\n");
+                + "\nhasBase " + fork.hasBase() + "\nwritten " + fork.written() + "\nopen " + fork.open()
+                + "\nlastWrite " + fork.lastWrite().value() + "\n");
     }
 
     /// A later release may add lines.
@@ -59,7 +60,7 @@ public record ForkFile(ChecksummedFile file) {
                 "true".equals(values.get("hasBase")),
                 "true".equals(values.get("written")),
                 "true".equals(values.get("open")),
-                Zxid.ZERO);
+                new Zxid(Long.parseLong(values.getOrDefault("lastWrite", "0"))));
     }
 
     private static long number(Map<String, String> values, String key) {

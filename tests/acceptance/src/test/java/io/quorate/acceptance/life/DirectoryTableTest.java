@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A sample of the simulation's table of directories, on real servers and beside ZooKeeper.
 @Tag("long")
@@ -39,6 +40,7 @@ final class DirectoryTableTest extends OnTestbed {
     static final Testbed shared = new Testbed();
 
     private static final Pattern ZNODE = Pattern.compile("(?<=/)[a-zA-Z]+-(\\d|damaged|last)");
+    private static final Pattern ADVICE = Pattern.compile("--keep-members|version-2 aside");
     private static final Pattern COMMAND =
             Pattern.compile("stop server (\\d), run quorate recover ZOO_CFG ([-a-z ]+) there");
 
@@ -77,8 +79,6 @@ final class DirectoryTableTest extends OnTestbed {
             neighbor empty older                   | 123  |                     | own-last
             own own other                          | 123  |                     | own-last
             own own other                          | 312  |                     | own-last
-            own own standalone                     | 123  |                     | own-last
-            zookeeper zookeeper standalone         | 123  |                     | zookeeper-last
             own other absent                       | 12   | different histories | own-last
             other own empty                        | 123  | different histories | other-last
             standalone own other                   | 321  | different histories | standalone-last
@@ -128,6 +128,31 @@ final class DirectoryTableTest extends OnTestbed {
         assertThat(topOf(ensemble.leader())).containsAll(top);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"own", "zookeeper"})
+    void aUsedStandaloneServerWaitsUntilItsDataIsGivenUp(String others) throws Exception {
+        Ensemble ensemble = layOut(Flavor.QUORATE, others + " " + others + " standalone");
+        var _ = start(ensemble, "123");
+        Member waiting = ensemble.member(3);
+
+        for (Member member : ensemble.members()) {
+            Eventually.passes(
+                    member + " gives the advice",
+                    () -> assertThat(member.ask("cond")).contains("stop the waiting servers (3)"));
+        }
+        assertThat(waiting.mode()).isEmpty();
+        assertThat(topOf(ensemble.member(1))).contains(others + "-last");
+        assertThat(znodesInFiles(waiting)).contains("standalone-last");
+
+        waiting.stop();
+        for (Path directory : List.of(waiting.versionTwo(), SourceDirectories.logsOf(waiting))) {
+            Files.move(directory, directory.resolveSibling("version-2.old"));
+        }
+        waiting.start();
+        ensemble.awaitServing();
+        assertThat(topOf(waiting)).contains(others + "-last");
+    }
+
     /// Empty also if it does not form.
     private Set<String> servedByZooKeeper(String states, String order) throws Exception {
         Ensemble ensemble = layOut(Flavor.APACHE, states);
@@ -173,7 +198,7 @@ final class DirectoryTableTest extends OnTestbed {
                             || ensemble.running().size() < 2
                             || member.mode().isPresent()
                             || (member.flavor() == Flavor.QUORATE
-                                    ? member.ask("cond").contains("--keep-members")
+                                    ? ADVICE.matcher(member.ask("cond")).find()
                                     : System.nanoTime() - giveUpNanos > 0));
         }
         return held;

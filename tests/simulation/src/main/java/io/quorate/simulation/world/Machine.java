@@ -1,6 +1,7 @@
 package io.quorate.simulation.world;
 
 import io.quorate.model.ServerId;
+import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.Status;
@@ -18,6 +19,7 @@ import io.quorate.zab.quorum.Member;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -327,6 +329,11 @@ public final class Machine implements ServerView {
         install();
         installation = other;
         foreign = other.foreign();
+    }
+
+    /// What an upload to the admin server does.
+    public void restore(Tree snapshot) {
+        Objects.requireNonNull(process).post(new Event.RestoreRequested(snapshot));
     }
 
     public Installation installation() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.simulation.operator.Members;
 import io.quorate.simulation.operator.Site.Advice;
+import io.quorate.tree.Tree;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +78,32 @@ final class CopiedForkScenarioTest {
 
         ensemble.assertWait(1);
         assertThat(List.of(1, 2, 3)).map(ensemble.site::adviceOf).containsOnly(new Advice.GiveUpOneSide(List.of(1)));
+
+        ensemble.stop(1);
+        for (int election = 0; election < 9; election++) {
+            ensemble.stop(2, 3);
+            ensemble.serve(2, 3);
+            ensemble.write(3, 10 + election);
+        }
+        ensemble.assertWait(1);
+    }
+
+    @Test
+    void aRestoreOverHttpIsAWriteThatTheCopiesLack() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        ensemble.site.configure(1, Members.STANDALONE);
+        ensemble.serve(1);
+        ensemble.write(1, 1);
+        Tree older = ensemble.site.scenario().tree(1);
+        ensemble.write(1, 2);
+        ensemble.fill(ensemble.site.copy(1), 2, 3);
+        ensemble.site.scenario().machine(1).restore(older);
+        ensemble.assertServe(Set.of(1), 1);
+        ensemble.stop(1);
+        ensemble.site.configure(1, ForkedEnsemble.THREE);
+        ensemble.serve(2, 3);
+
+        ensemble.assertWait(1);
     }
 
     @Test

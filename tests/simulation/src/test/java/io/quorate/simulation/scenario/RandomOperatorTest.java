@@ -1,7 +1,5 @@
 package io.quorate.simulation.scenario;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.simulation.NotQuick;
@@ -15,6 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Random sequences of an operator, on simulated servers. `-Doperator.seed=N` runs only that seed.
 final class RandomOperatorTest {
@@ -37,7 +37,7 @@ final class RandomOperatorTest {
     /// Each has shown a fault that needs several steps in the right order.
     @ParameterizedTest
     @NotQuick
-    @ValueSource(longs = {500207, 500617, 502825, 503004})
+    @ValueSource(longs = {500207, 500617, 502825, 503004, 508553})
     void seedsThatHaveFailedKeepTheRules(long seed) throws InterruptedException {
         pass(seed, 1, 1);
     }

@@ -312,4 +312,14 @@ final class RestoreAndRecoverScenarioTest {
 
         ensemble.assertServe(Set.of(1), 3, 4);
     }
+
+    @Test
+    void anAbandonedRecoveryOfARestoreJoinsTheOtherRestores() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ensemble.fill(backUpAndWrite(ensemble), 1, 2, 3);
+        ensemble.recover(1, true);
+        ensemble.serve(2, 3);
+
+        ensemble.assertServe(Set.of(1), 1);
+    }
 }

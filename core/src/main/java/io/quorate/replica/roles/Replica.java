@@ -221,7 +221,7 @@ public final class Replica {
             transitionTo(looking.onReached());
         }
         if (mayAdoptConfig()) {
-            context.standing().configs().onNotification(notification);
+            context.standing().configs().onNotification(from, notification);
         }
         if (mayAdoptConfig()
                 && context.standing().configs().accepts(notification)

@@ -211,11 +211,10 @@ public final class Membership {
 
     /// Replaces any proposed configuration with the leader's. Other proposals are not in the leader's history.
     public void adopt(EnsembleConfig leaderConfig) {
-        if (leaderConfig.version() == config().version()) {
-            // The members can differ if that leader has begun a history of its own. They must not be passed on.
-            update(Configurations.of(config()));
-        } else if (leaderConfig.version() > config().version()) {
-            update(new Configurations(config(), leaderConfig));
+        if (leaderConfig.version() >= config().version()) {
+            // A leader that has begun a history of its own can have other members under the same version.
+            boolean isNewer = leaderConfig.version() > config().version();
+            update(new Configurations(config(), isNewer ? leaderConfig : config()));
         }
     }
 

@@ -71,22 +71,31 @@ public record ForkConfigs(
     }
 
     /// Call before a configuration is adopted from that notification.
-    public void onNotification(ElectionNotification notification) {
+    public void onNotification(ServerId from, ElectionNotification notification) {
         HistorySummary theirs = notification.report().history();
         if (fork.isOpen()
                 && notification.report().forkOrNone().name() != fork.current().name()
                 && (theirs == null || theirs.epoch() > 0)) {
             membership.forgetRecoveredTree();
         }
-        // The weights of an orphaned configuration could keep this server from following any leader.
-        ServerId leader = notification.vote().leader();
-        if (notification.state() == ServerState.LEADING
-                && membership.config().isVoter(leader)
-                && !membership.config().mayLead(leader)
-                && !notification.report().forkOrNone().open()
-                && notification.vote().peerEpoch() > 0) {
+        if (isOrphaned() && refutesWeights(from, notification)) {
             onLeadersConfig(notification.config());
         }
+    }
+
+    /// The weights of an abandoned recovery would keep this server from following any leader. They are void if a
+    /// voter without weight leads, or if the recovered server has given them up.
+    private boolean refutesWeights(ServerId from, ElectionNotification notification) {
+        EnsembleConfig own = membership.config();
+        if (own.isQuorum(List.of(from))) {
+            EnsembleConfig theirs = membership.tryParse(notification.config());
+            return theirs != null && !theirs.isQuorum(List.of(from));
+        }
+        return notification.state() == ServerState.LEADING
+                && own.isVoter(from)
+                && !own.mayLead(from)
+                && !notification.report().forkOrNone().open()
+                && notification.vote().peerEpoch() > 0;
     }
 
     void onLeadersConfig(String text) {

@@ -3,6 +3,7 @@ package io.quorate.replica.voting;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.HistorySummary;
+import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.OwnFork;
@@ -48,12 +49,26 @@ final class ForkPeers {
                 && (leader.equals(self)
                         ? fork.isOpen()
                         : candidate != null && candidate.fork().open());
-        if (isEcho && before != null) {
+        if (before != null && (isEcho || hasOnlyLentItsVote(before.answer(), notification.report()))) {
             peers.put(from, new Peer(before.answer(), notification.state(), leader));
         } else if (theirs != null) {
             peers.put(from, new Peer(new Answer(from, theirs, notification.report()), notification.state(), leader));
         }
         firstNames.putIfAbsent(from, notification.report().forkOrNone().name());
+    }
+
+    /// A server that supports a recovery reports no vote, like one that has lost data. If a second recovery took it
+    /// for such a server, the two recoveries would displace each other without end.
+    private boolean hasOnlyLentItsVote(Answer before, PeerReport now) {
+        HistorySummary theirs = now.history();
+        return fork.current().isOpenRecovery()
+                && theirs != null
+                && before.history().votes()
+                && !theirs.votes()
+                && !now.rejoining()
+                && !now.forkOrNone().open()
+                && now.recoveredEpoch() == before.report().recoveredEpoch()
+                && theirs.last().equals(before.history().last());
     }
 
     void onLost(ServerId member) {

@@ -81,11 +81,20 @@ public final class Joining {
         return forks.guardsWrites() && !hasOwnFork(leader);
     }
 
+    /// Whether that leader has a history from before a recovery. A fork gives up its own recovery for a leader
+    /// that has read its report, and goes on leading.
+    public boolean lacksRecovery(PeerMessage.LeaderInfo leader) {
+        boolean isReplaced =
+                discardsFork() && leader.fork() != null && reports.recoveredEpoch() <= history.currentEpoch();
+        return leader.newEpoch() < reports.recoveredEpoch() && !isReplaced;
+    }
+
     private boolean hasOwnFork(PeerMessage.LeaderInfo leader) {
         Fork theirs = leader.fork();
-        return theirs == null || theirs.name() == 0
-                ? forks.isSharedBy(election.leader())
-                : fork.current().isSharedBy(theirs) && !forks.differsOn(election.leader());
+        if (theirs == null || theirs.name() == 0) {
+            return forks.isSharedBy(election.leader());
+        }
+        return fork.current().isSharedBy(theirs) && !forks.differsOn(election.leader());
     }
 
     /// Whether this server joins as if it were empty. Its epochs would make the leader step down.

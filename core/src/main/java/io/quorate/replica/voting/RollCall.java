@@ -78,7 +78,11 @@ final class RollCall {
         }
 
         private boolean supportsAsFork(Answer candidate) {
-            return fork().open() && !history.votes() && !report.rejoining() && !shared().isBeyond(candidate.shared());
+            return fork().open()
+                    && !history.votes()
+                    && !report.rejoining()
+                    && !isAbandoned()
+                    && !shared().isBeyond(candidate.shared());
         }
 
         private boolean sharesFork(Answer other) {
@@ -128,7 +132,8 @@ final class RollCall {
     Answer best() {
         return Collections.max(
                 answers,
-                Comparator.comparing((Answer answer) -> !answer.isAbandoned())
+                Comparator.comparing((Answer answer) ->
+                                !answer.isAbandoned() && answer.history().epoch() >= recoveredEpoch)
                         .thenComparing(answer -> answer.history().written())
                         .thenComparing(this::mayLead)
                         .thenComparing(ORDER)

@@ -2,6 +2,7 @@ package io.quorate.replica.voting;
 
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.Fork;
 import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.PeerReport;
@@ -203,7 +204,7 @@ public final class Standing {
     /// a fork.
     private void onReportOutsideFork(ServerId from, PeerReport theirs) {
         announcer.onReport(from, withoutMarks(theirs.progress()));
-        if (lineage.isAboutOwnHistory(theirs, true) && !isRecoveryFromObserver(from, theirs)) {
+        if (lineage.isAboutOwnHistory(theirs, true) && !isReplacedRecovery(from, theirs)) {
             reports.onRoster(from, theirs);
             abstainByRoster(from);
         }
@@ -211,7 +212,7 @@ public final class Standing {
 
     private void onReportOfMember(ServerId from, PeerReport theirs, @Nullable HistorySummary theirHistory) {
         boolean isForeign = lineage.isForeign(theirHistory);
-        if (lineage.isAboutOwnHistory(theirs, isForeign) && !isRecoveryFromObserver(from, theirs)) {
+        if (lineage.isAboutOwnHistory(theirs, isForeign) && !isReplacedRecovery(from, theirs)) {
             reports.onRoster(from, theirs);
         }
         abstainByRoster(from);
@@ -225,13 +226,14 @@ public final class Standing {
         }
     }
 
-    /// A forgotten observer may know a recovery that a restore of the voters has since replaced.
-    private boolean isRecoveryFromObserver(ServerId from, PeerReport theirs) {
-        return theirs.recoveredEpoch() > history.currentEpoch()
-                && theirs.fork() != null
-                && !theirs.forkOrNone().isOpenRecovery()
-                && !membership.configurations().isVoter(from)
-                && lineage.hasTxns();
+    /// Whether a forgotten observer has a recovery that a restore of the voters has since replaced.
+    private boolean isReplacedRecovery(ServerId from, PeerReport theirs) {
+        Fork own = fork.current();
+        return own.kind() == Fork.Kind.RESTORE
+                && theirs.recoveredEpoch() > history.currentEpoch()
+                && theirs.forkOrNone().kind() == Fork.Kind.RECOVERY
+                && theirs.forkOrNone().baseEpoch() < own.firstEpoch()
+                && !membership.configurations().isVoter(from);
     }
 
     private static @Nullable Progress withoutMarks(@Nullable Progress progress) {

@@ -101,7 +101,7 @@ public final class Ports {
     }
 
     /// The probe does not listen: a process that another thread is starting could keep a copy of it for a moment.
-    private static boolean canBind(int port) {
+    public static boolean canBind(int port) {
         try (var socket = new Socket()) {
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));

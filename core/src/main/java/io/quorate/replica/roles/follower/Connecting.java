@@ -60,7 +60,7 @@ public final class Connecting extends FollowerPhase {
             link.fail(Sentence.of(
                     "leader %s proposes epoch %d, but the accepted epoch is already %d",
                     role.master(), epoch, history.acceptedEpoch()));
-        } else if (epoch < context.reports().recoveredEpoch()) {
+        } else if (context.standing().joining().lacksRecovery(info)) {
             link.fail(Sentence.of("leader %s has a history from before the recovery", role.master()));
         } else {
             return new AcceptingEpoch(this, info).enter();

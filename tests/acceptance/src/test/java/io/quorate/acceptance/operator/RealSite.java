@@ -195,6 +195,9 @@ final class RealSite implements Site, AutoCloseable {
             } else {
                 machine.member.stop();
             }
+            // A process that another sequence is just starting shares the sockets of this JVM for a moment.
+            int port = machine.member.clientPort();
+            Eventually.holds("port " + port + " is free", () -> Ports.canBind(port));
         }
         machine.clients.disconnect();
     }

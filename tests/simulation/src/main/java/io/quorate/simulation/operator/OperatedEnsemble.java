@@ -230,7 +230,11 @@ final class OperatedEnsemble {
                 int server = servers.get(random.nextInt(servers.size()));
                 stop(server, false);
                 if (!site.recover(server, true, true)) {
-                    throw Guarantee.I_LIVENESS.violation("the advised recovery of server %s is refused", server);
+                    if (!serving().isEmpty()) {
+                        throw Guarantee.I_LIVENESS.violation("the advised recovery of server %s is refused", server);
+                    }
+                    // A learner can wait for a failed leader for initLimit, and the command takes that for a leader.
+                    counters.count(OperatorRun.EXEMPT + "an advised recovery was refused, and had to be repeated");
                 }
             }
             case Site.Advice.GiveUpOneSide(List<Integer> servers) -> {

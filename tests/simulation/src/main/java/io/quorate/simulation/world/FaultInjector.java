@@ -59,6 +59,13 @@ public final class FaultInjector {
         }
     }
 
+    /// Kills a server that is still booting.
+    public void abortStart(int server) {
+        if (!machine(server).isUp()) {
+            machine(server).kill("killed while starting");
+        }
+    }
+
     public void powerOff(int server) {
         world.count("fault: power");
         machine(server).powerOff("the power failed");

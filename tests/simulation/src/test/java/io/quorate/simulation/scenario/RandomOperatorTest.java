@@ -36,8 +36,10 @@ final class RandomOperatorTest {
 
     /// Each has shown a fault that needs several steps in the right order.
     @ParameterizedTest
-    @NotQuick
-    @ValueSource(longs = {500207, 500617, 502825, 503004, 508553})
+    @Tag("long")
+    @ValueSource(
+            longs = {500207, 500617, 502825, 503004, 508553, 509986, 900745, 1001469, 1001517, 1003003, 1003026, 1003711
+            })
     void seedsThatHaveFailedKeepTheRules(long seed) throws InterruptedException {
         pass(seed, 1, 1);
     }

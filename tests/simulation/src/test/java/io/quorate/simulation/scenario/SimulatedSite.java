@@ -208,6 +208,7 @@ final class SimulatedSite implements Site {
             scenario.passMillis(100);
         }
         note(server, "STOP");
+        scenario.faults().abortStart(server);
         scenario.faults().kill(server);
         impasses.remove(server);
         if (machine.isForeign()) {

@@ -10,19 +10,38 @@ import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.OwnFork;
 import io.quorate.replica.state.PeerReports;
+import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.List;
 import java.util.function.Supplier;
 
 /// Keeps the configurations of a fork from spreading. Their versions have the fork's epochs, so they would replace
 /// the ensemble's configuration.
-public record ForkConfigs(
-        OwnFork fork,
-        ForkElection forks,
-        History history,
-        Membership membership,
-        PeerReports reports,
-        Supplier<Zxid> committed) {
+public final class ForkConfigs {
+    private final OwnFork fork;
+    private final ForkElection forks;
+    private final History history;
+    private final Membership membership;
+    private final PeerReports reports;
+    private final Supplier<Zxid> committed;
+
+    /// A version that a notification has shown to be void. Another server may still send it.
+    private long refutedVersion;
+
+    ForkConfigs(
+            OwnFork fork,
+            ForkElection forks,
+            History history,
+            Membership membership,
+            PeerReports reports,
+            Supplier<Zxid> committed) {
+        this.fork = fork;
+        this.forks = forks;
+        this.history = history;
+        this.membership = membership;
+        this.reports = reports;
+        this.committed = committed;
+    }
 
     /// Whether this server sends its configuration without a version.
     public boolean hidesVersion() {
@@ -41,6 +60,10 @@ public record ForkConfigs(
 
     /// Whether this server may adopt a newer configuration from that notification.
     public boolean accepts(ElectionNotification notification) {
+        EnsembleConfig offered = refutedVersion == 0 ? null : membership.tryParse(notification.config());
+        if (offered != null && offered.version() == refutedVersion) {
+            return false;
+        }
         Fork theirs = notification.report().forkOrNone();
         if (!theirs.open() || theirs.isSharedBy(fork.current()) || reports.recoveredEpoch() >= theirs.firstEpoch()) {
             return true;
@@ -78,8 +101,36 @@ public record ForkConfigs(
                 && (theirs == null || theirs.epoch() > 0)) {
             membership.forgetRecoveredTree();
         }
+        long version = membership.config().version();
         if (isOrphaned() && refutesWeights(from, notification)) {
             onLeadersConfig(notification.config());
+        } else if (isSkippedBy(notification)) {
+            membership.forgetVersion();
+        }
+        refutedVersion = membership.config().version() < version ? version : refutedVersion;
+    }
+
+    /// Whether a leader has a lower version, and would reject this server for ever. This server's version must be
+    /// from the start of an earlier epoch, or belong to a history that it gives up.
+    private boolean isSkippedBy(ElectionNotification leaders) {
+        Zxid version = new Zxid(membership.config().version());
+        boolean isEarlierStart =
+                version.isEpochStart() && version.epoch() > 1 && leaders.vote().peerEpoch() > version.epoch();
+        if (leaders.state() != ServerState.LEADING
+                || leaders.report().fork() == null
+                || leaders.report().forkOrNone().open()
+                || !(isEarlierStart || (forks.isOutvoted() && !forks.guardsWrites()))) {
+            return false;
+        }
+        EnsembleConfig theirs = membership.tryParse(leaders.config());
+        return theirs != null && theirs.version() > 1 && theirs.version() < version.value();
+    }
+
+    /// The members with which a fork has begun an epoch are no change of the ensemble's members.
+    void onRecovered(Tree tree) {
+        EnsembleConfig inTree = fork.isOpen() ? membership.tryParse(tree.configText()) : null;
+        if (inTree != null && new Zxid(inTree.version()).isEpochStart()) {
+            membership.forgetRecoveredTree();
         }
     }
 

@@ -2,6 +2,7 @@ package io.quorate.replica.voting;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.Fork;
 import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.PeerMessage;
@@ -15,6 +16,7 @@ import io.quorate.replica.state.OwnFork;
 import io.quorate.replica.state.PeerReports;
 import io.quorate.replica.voting.VotingState.Abstaining;
 import io.quorate.zab.election.Election;
+import java.util.List;
 
 /// What a server saves while it takes a leader's history. The package's description has the order of the steps.
 public final class Joining {
@@ -79,6 +81,21 @@ public final class Joining {
     /// Whether this server would lose its own writes to that leader.
     public boolean refuses(PeerMessage.LeaderInfo leader) {
         return forks.guardsWrites() && !hasOwnFork(leader);
+    }
+
+    /// Whether the elected server has restarted as an only voter while this server was connecting to it.
+    public boolean hasLeftEnsemble(PeerMessage.LeaderInfo info) {
+        Fork theirs = info.fork();
+        ServerId leader = election.leader();
+        if (theirs == null
+                || !theirs.open()
+                || leader == null
+                || !knowsItsLeader()
+                || membership.config().isQuorum(List.of(leader))) {
+            return false;
+        }
+        ElectionNotification last = lineage.lastOf(leader);
+        return last == null || last.report().forkOrNone().name() != theirs.name();
     }
 
     /// Whether that leader has a history from before a recovery. A fork gives up its own recovery for a leader

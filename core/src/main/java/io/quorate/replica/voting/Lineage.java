@@ -210,7 +210,7 @@ public final class Lineage {
 
     /// This server takes the history of `leader`, and has none of its own.
     void beginWithIdOf(@Nullable ServerId leader) {
-        ElectionNotification last = leader == null ? null : notifications.get(leader);
+        ElectionNotification last = lastOf(leader);
         HistorySummary theirs = last == null ? null : last.report().history();
         reports.setHistoryId(
                 leadersId != 0 || theirs == null ? leadersId : theirs.origin().historyId());
@@ -223,6 +223,11 @@ public final class Lineage {
         notifications.put(member, notification);
     }
 
+    @Nullable
+    ElectionNotification lastOf(@Nullable ServerId member) {
+        return member == null ? null : notifications.get(member);
+    }
+
     /// The election is over, so the histories that it has shown are out of date.
     void onSynchronized() {
         rollCallEpoch = 0;
@@ -232,7 +237,7 @@ public final class Lineage {
     /// Null if unknown. ZooKeeper and earlier releases send no summary, but their vote is at least their history.
     @Nullable
     HistorySummary summaryOf(@Nullable ServerId member) {
-        ElectionNotification last = member == null ? null : notifications.get(member);
+        ElectionNotification last = lastOf(member);
         if (last == null || last.report().history() != null) {
             return last == null ? null : summaryIn(last.report());
         }

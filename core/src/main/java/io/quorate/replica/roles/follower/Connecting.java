@@ -56,6 +56,8 @@ public final class Connecting extends FollowerPhase {
             failForLongCounters();
         } else if (context.standing().joining().refuses(info)) {
             link.fail(Sentence.of("leader %s lacks the writes that this server has acknowledged alone", role.master()));
+        } else if (context.standing().joining().hasLeftEnsemble(info)) {
+            link.fail(Sentence.of("server %s has begun to run alone since its election", role.master()));
         } else if (epoch < acceptedEpoch()) {
             link.fail(Sentence.of(
                     "leader %s proposes epoch %d, but the accepted epoch is already %d",

@@ -5,6 +5,7 @@ export const ELECTIONS = {
   'round %d: votes for itself (history up to zxid %s of epoch %d)': '第 %s 轮：投票给自己（历史到 zxid %s，epoch %s）',
   "has run alone, or was restored or recovered: first compares its history with the others'":
     '曾单独运行，或执行过 restore、recover：先与其他服务器比较历史',
+  "a reconfiguration needs an epoch above the configuration's version %s": '重新配置需要高于配置版本 %s 的 epoch',
   'server %s has begun to run alone since its election': '服务器 %s 当选后已改为单独运行',
   'leader %s lacks the writes that this server has acknowledged alone': 'leader %s 缺少本服务器单独确认过的写入',
   'may have lost data, and does not vote: waits for the others to elect a leader':

@@ -46,8 +46,7 @@ public final class Membership {
     /// Whether the proposed configuration is from {@link #learnMissedProposal}.
     private boolean hasMissedProposal;
 
-    /// The results of {@link #hasVotersOf}. Comparing in each step of a roll call took a third of a
-    /// waiting server's time in simulation.
+    /// The results of {@link #hasVotersOf}, which each step of a roll call needs.
     private final Map<String, Boolean> comparedTexts = new HashMap<>();
 
     public Membership(

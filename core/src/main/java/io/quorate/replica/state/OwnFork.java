@@ -96,7 +96,7 @@ public final class OwnFork {
         return record.at(history.currentEpoch());
     }
 
-    /// With the last write that this server has acknowledged alone.
+    /// The current record, with the last write that this server has acknowledged alone.
     public Fork reported() {
         EnsembleConfig newest = membership.configurations().newest();
         if (!isOpen() || !record.written() || newest.members().size() == 1) {
@@ -136,7 +136,7 @@ public final class OwnFork {
         }
     }
 
-    /// An empty server with the weights of an abandoned recovery is none, so that it yields to the other voters.
+    /// Weights do not count on an empty server: they may be left over from an abandoned recovery.
     private boolean isOnlyVoter(Configurations configurations) {
         List<ServerId> self = List.of(settings.self());
         List<ServerId> voters = configurations.voterIds();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The other members that are connected, with their own histories as far as their notifications show them.
 final class ForkPeers {
-    /// @param leader whom it follows, or votes for
+    /// @param leader the leader or candidate in its last vote
     record Peer(Answer answer, ServerState state, ServerId leader) {}
 
     private final ServerId self;

@@ -287,11 +287,11 @@ final class Hold {
             if (localSessions.contains(client.session())) {
                 continue;
             }
-            if (leader.logsSessionMoves()) {
-                // The last reports of activity may have been lost with the link.
-                leader.touch(client.session(), client.timeoutMillis());
-            } else {
+            if (!leader.logsSessionMoves()) {
                 leader.revalidate(client.session(), client.timeoutMillis());
+            } else if (leader.graceMillis() == 0 || !client.isConfirmed()) {
+                // The last report of activity may have been lost with the link. Another would prolong a dead session.
+                leader.touch(client.session(), client.timeoutMillis());
             }
         }
         leader.sync(held.getFirst().session(), 0, RequestDispatcher.IMPLICIT_SYNC, List.of());

@@ -118,7 +118,9 @@ final class HoldChecker implements SimulationListener {
         } else if (event instanceof Event.ClientRequest received) {
             Connection connection = connections.get(received.connection());
             if (connection != null) {
-                connection.lastRequestNanos = nowNanos;
+                if (!received.isBacklog()) {
+                    connection.lastRequestNanos = nowNanos;
+                }
                 if (received.xid() > 0) {
                     connection.unanswered.add(received);
                 }

@@ -18,6 +18,21 @@ class HeldConnectionsScenarioTest {
     }
 
     @Test
+    void aFollowerThatRejoinsItsLeaderDoesNotProlongADeadSession() {
+        Scenario scenario = start(_ -> {});
+        int follower = scenario.followers()[0];
+        ScriptedClient client = scenario.client(follower, 30_000);
+        client.createEphemeral("/lock");
+        client.abandonWithCreate("/never", NEVER_SECONDS);
+        scenario.pass(12);
+
+        scenario.faults().breakLeaderLink(follower);
+        scenario.pass(22);
+
+        scenario.assertNoneHas("/lock");
+    }
+
+    @Test
     void aDelayedWriteDoesNotFollowAMoveIntoTheNextEpoch() {
         Scenario scenario = start(_ -> {});
         int leader = scenario.leader();

@@ -123,6 +123,10 @@ public final class FaultyPeersChecker implements SimulationListener {
                 when state != ServerState.FOLLOWING -> own.leaderDigest.clear();
                 case Effect.TruncateLog(Zxid zxid) -> rewrite(own, zxid);
                 case Effect.InstallSnapshot(Tree tree) -> rewrite(own, tree.zxid());
+                case Effect.ReplaceState(Tree tree) -> {
+                    rewrite(own, tree.zxid());
+                    own.logged.clear();
+                }
                 case Effect.SendToPeer(var _, PeerMessage.AckEpoch ack)
                 when requestsSnapshot(own, ack) -> counters.count("ZooKeeper bug detected");
                 default -> {
@@ -169,14 +173,13 @@ public final class FaultyPeersChecker implements SimulationListener {
     /// A serving follower's digest must match the digest in the leader's txn. It is unknown which of two
     /// different trees is correct, so a server that becomes leader keeps its own.
     private static void checkTree(ServerView server, ServerRecord own) {
-        if (!server.status().serving() || server.status().state() != ServerState.FOLLOWING) {
-            return;
-        }
         Tree tree = server.tree();
         TxnDigest leaderDigest = own.leaderDigest.get(tree.zxid());
         if (leaderDigest != null
                 && leaderDigest.version() == TxnDigest.VERSION
-                && !leaderDigest.equals(tree.digest())) {
+                && !leaderDigest.equals(tree.digest())
+                && server.status().serving()
+                && server.status().state() == ServerState.FOLLOWING) {
             throw Guarantee.I_DIGEST.violation(
                     "server %s serves a tree with digest 0x%x after %s, whose txn has digest 0x%x",
                     server.id(), tree.digest().treeDigest(), tree.zxid(), leaderDigest.treeDigest());

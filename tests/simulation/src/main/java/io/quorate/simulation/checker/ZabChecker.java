@@ -203,6 +203,9 @@ public final class ZabChecker implements SimulationListener {
                 isNewLeader = true;
             }
         }
+        if (event instanceof Event.LogFlushed(Zxid flushed)) {
+            commitIfAlone(server, flushed, effects);
+        }
         server.configFiles.stepBegins();
         effects.forEach(effect -> onEffect(server, effect));
         applied.stepped(server, event, tree);
@@ -211,6 +214,15 @@ public final class ZabChecker implements SimulationListener {
         if (isNewLeader && server.isEstablished() && !active.mayLead(id)) {
             throw Guarantee.I_CONFIG_LEADER.violation(
                     "server %s goes on leading, but has activated %s", server, active.text());
+        }
+    }
+
+    /// An only voter sends no COMMIT, and may step down in the step in which it commits.
+    private void commitIfAlone(TrackedServer server, Zxid flushed, List<Effect> effects) {
+        if (server.isEstablished()
+                && effects.stream().anyMatch(Effect.StateChanged.class::isInstance)
+                && server.configFiles.current().isQuorum(List.of(server.id()))) {
+            commits.commit(server, proposals.require(flushed, "flushes", server));
         }
     }
 

@@ -2,6 +2,7 @@ package io.quorate.simulation.operator;
 
 import io.quorate.simulation.report.Counters;
 import io.quorate.simulation.report.Guarantee;
+import io.quorate.storage.directory.DataDirectory;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -82,9 +83,14 @@ final class Ledger {
         Set<Integer> missing = new TreeSet<>(owed);
         for (int server = 1; server <= Sequence.MACHINES && !missing.isEmpty(); server++) {
             if (servers.test(server)) {
-                missing.removeAll(site.writesInFiles(server, _ -> true));
+                missing.removeAll(site.writesInFiles(server, Ledger::isComplete));
             }
         }
         return missing;
+    }
+
+    /// Any other file may be torn, and the next start deletes it.
+    private static boolean isComplete(String file) {
+        return !file.startsWith(DataDirectory.UNFINISHED_PREFIX);
     }
 }

@@ -136,7 +136,7 @@ public final class World implements ClientNetwork {
         return interceptor;
     }
 
-    SimulationListener listeners() {
+    public SimulationListener listeners() {
         return listeners;
     }
 

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /// ```
 /// A one-line title.
 /// Details: which schedule triggers the bug, and which invariant should detect it.
-/// A line may end with "Needs operators.", "Needs ZooKeepers.", "Needs disasters." or "Needs recipes."
+/// A line may end with a sentence such as "Needs disasters."
 /// --- path/of/a/Source.java
 /// @@
 ///  a context line
@@ -30,7 +30,8 @@ import java.util.stream.Stream;
 /// indentation. A mutation may change several files, and several places in a file, each under its own `@@`.
 ///
 /// @param needs what the bug needs and few storms or none have by default: `operators` for reconfigurations,
-///     `ZooKeepers` as peers, `disasters` that lose data; or runs of its own: `recipes` or `supervisor`
+///     `ZooKeepers` as peers, `disasters` that lose data; or runs of its own: `recipes`, `supervisor`, or the
+///     random operator's `sequences`
 /// @param changes the changes by source path, relative to the root of the repository
 record Mutation(String name, String title, Set<String> needs, Map<String, List<Change>> changes) {
     /// Replaces the lines `before` with the lines `after`.

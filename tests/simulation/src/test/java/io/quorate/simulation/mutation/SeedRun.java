@@ -1,10 +1,12 @@
 package io.quorate.simulation.mutation;
 
 import io.quorate.simulation.Simulation;
+import io.quorate.simulation.operator.Sequence;
 import io.quorate.simulation.plan.StormGenerator;
 import io.quorate.simulation.plan.StormOptions;
 import io.quorate.simulation.recipe.RecipeRun;
 import io.quorate.simulation.report.Run;
+import io.quorate.simulation.scenario.SequenceRun;
 import io.quorate.simulation.supervisor.SupervisorRun;
 import java.util.Set;
 import java.util.function.LongFunction;
@@ -15,6 +17,9 @@ import java.util.function.LongFunction;
 public record SeedRun(Set<String> needs) implements LongFunction<Run> {
     @Override
     public Run apply(long seed) {
+        if (needs.contains("sequences")) {
+            return SequenceRun.of(Sequence.of(seed));
+        }
         return needs.contains("recipes")
                 ? RecipeRun.of(seed)
                 : needs.contains("supervisor") ? SupervisorRun.of(seed) : storm(seed);

@@ -12,8 +12,10 @@ import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Status;
 import io.quorate.simulation.CheckedWorld;
+import io.quorate.simulation.checker.SingleServerChecker;
 import io.quorate.simulation.client.ClientEnvironment;
 import io.quorate.simulation.client.Clients;
+import io.quorate.simulation.report.Counters;
 import io.quorate.simulation.world.CompositeListener;
 import io.quorate.simulation.world.EnsembleSettings;
 import io.quorate.simulation.world.FaultInjector;
@@ -22,6 +24,7 @@ import io.quorate.simulation.world.Interceptor;
 import io.quorate.simulation.world.Machine;
 import io.quorate.simulation.world.Membership;
 import io.quorate.simulation.world.RandomStreams;
+import io.quorate.simulation.world.SimulationListener;
 import io.quorate.simulation.world.Trace;
 import io.quorate.simulation.world.World;
 import io.quorate.simulation.world.ZooKeeperBug;
@@ -70,14 +73,15 @@ final class Scenario {
         world.setInterceptor(rules);
     }
 
-    /// Without checkers.
-    private Scenario(EnsembleSettings setting, RandomStreams randomStreams) {
+    /// With only these checkers.
+    private Scenario(EnsembleSettings setting, RandomStreams randomStreams, SimulationListener... checkers) {
         checked = null;
         CompositeListener listeners = new CompositeListener();
         world = new World(setting, randomStreams, listeners, ModelDisk::at);
         faults = new FaultInjector(world);
         trace = new Trace(world.scheduler()::nowNanos, TRACED_STEPS);
         listeners.add(trace);
+        listeners.add(checkers);
         environment = CheckedWorld.environment(world, _ -> {});
         world.setInterceptor(rules);
     }
@@ -119,6 +123,14 @@ final class Scenario {
         EnsembleSettings.Builder settings = settings(servers);
         changes.accept(settings);
         return new Scenario(settings.build(), new RandomStreams(seed));
+    }
+
+    /// Servers that may have several histories, so that only a {@link SingleServerChecker} applies.
+    static Scenario withForks(int servers, long seed, Consumer<EnsembleSettings.Builder> changes) {
+        EnsembleSettings.Builder settings = settings(servers);
+        changes.accept(settings);
+        EnsembleSettings setting = settings.build();
+        return new Scenario(setting, new RandomStreams(seed), new SingleServerChecker(setting, new Counters()));
     }
 
     /// A mixed ensemble whose ZooKeeper models have the given bugs.

@@ -6,9 +6,9 @@ import static io.quorate.simulation.scenario.DirectoryState.LOGS;
 import io.quorate.replica.Recovered;
 import io.quorate.runtime.survivor.Survivor;
 import io.quorate.simulation.operator.Site;
-import io.quorate.simulation.world.EnsembleSettings;
 import io.quorate.simulation.world.ForeignServer;
 import io.quorate.simulation.world.Machine;
+import io.quorate.simulation.world.World;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.EpochFiles;
 import io.quorate.storage.memory.FaultyDisk;
@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// The data directories of a simulated machine, as an operator handles them.
-record SimulatedFiles(Machine machine, EnsembleSettings settings) {
+record SimulatedFiles(Machine machine, World world) {
     private static final Pattern ZOOKEEPERS = Pattern.compile("(log|snapshot)\\..*|(accepted|current)Epoch");
 
     static boolean isZooKeepers(String name) {
@@ -40,7 +40,7 @@ record SimulatedFiles(Machine machine, EnsembleSettings settings) {
         if (model != null) {
             Recovered state = model.recovered();
             FaultyDisk disk = new FaultyDisk();
-            new DiskCopy(disk, settings.storage()).fill(state.tree());
+            new DiskCopy(disk, world.setting().storage()).fill(state.tree());
             files.keySet().removeIf(file -> isZooKeepers(nameOf(file)));
             DirectoryState.filesOn(disk).forEach((file, content) -> {
                 if (isZooKeepers(nameOf(file))) {
@@ -69,6 +69,7 @@ record SimulatedFiles(Machine machine, EnsembleSettings settings) {
     }
 
     void delete(Predicate<String> names) {
+        world.listeners().damaged(machine, "an operator has deleted files");
         FaultyDisk disk = machine.disk();
         disk.restartProcess();
         try {
@@ -99,12 +100,12 @@ record SimulatedFiles(Machine machine, EnsembleSettings settings) {
                 disk.put(file, content);
             }
         });
-        return new DiskCopy(disk, settings.storage()).recover();
+        return new DiskCopy(disk, world.setting().storage()).recover();
     }
 
     Survivor openToRecover() {
         machine.disk().restartProcess();
-        return Survivor.open(machine.disk(), DATA, LOGS, settings.storage(), TtlForms.MARKED);
+        return Survivor.open(machine.disk(), DATA, LOGS, world.setting().storage(), TtlForms.MARKED);
     }
 
     private static String nameOf(Path file) {

@@ -72,7 +72,7 @@ final class SimulatedSite implements Site {
     SimulatedSite(long seed, boolean reconfigurable) {
         this.reconfigurable = reconfigurable;
         random = new SplittableRandom(seed);
-        scenario = Scenario.unchecked(Sequence.MACHINES, seed, settings -> {
+        scenario = Scenario.withForks(Sequence.MACHINES, seed, settings -> {
             settings.failover = FailoverSettings.DEFAULT;
             settings.guards = new GuardSettings(true, 0);
             settings.snapCount = 12;
@@ -115,7 +115,7 @@ final class SimulatedSite implements Site {
     }
 
     SimulatedFiles files(int server) {
-        return new SimulatedFiles(scenario.machine(server), scenario.world().setting());
+        return new SimulatedFiles(scenario.machine(server), scenario.world());
     }
 
     // ---- servers

@@ -7,8 +7,10 @@ import io.quorate.command.PointInTime;
 import io.quorate.command.Progress;
 import io.quorate.command.ServerLogging;
 import io.quorate.command.Subcommand;
+import io.quorate.installation.ConfiguredServer;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.storage.StorageFailure;
 import io.quorate.tree.Tree;
 import java.io.IOException;
@@ -131,6 +133,9 @@ public final class RestoreCommand extends Subcommand {
             Tree restored = state.tree().withZxid(Zxid.of(firstEpoch, zxid.counter()));
             checkFormerLogs(restored.zxid());
             reportServingEnsemble(targets, newIds, restored.zxid());
+            for (Path config : configs) {
+                reportRecoveredMembers(config);
+            }
             for (int i = 0; i < targets.size(); i++) {
                 RestoreTarget target = targets.get(i);
                 progress.show(() -> "Writing " + target.data());
@@ -178,6 +183,22 @@ public final class RestoreCommand extends Subcommand {
             }
         } catch (CommandException e) {
             warn(e.getMessage() + "\nIf they are serving, this server will join them, and discard the restored data.");
+        }
+    }
+
+    /// The other restored servers would elect a second leader.
+    private void reportRecoveredMembers(Path file) throws IOException {
+        ConfiguredServer server = ConfiguredServer.read(file, null, null);
+        ServerConfig config = server.config();
+        boolean isAlone = config == null
+                ? server.voters() == 1
+                : config.membership()
+                        .ensemble()
+                        .isQuorum(List.of(config.membership().self()));
+        if (isAlone && server.servers().size() > 1) {
+            Path members = ConfiguredServer.withMembers(file, server.entries());
+            warn(members + " gives one server the only vote, so that server will serve alone. If 'quorate recover' has"
+                    + " made that change, put the former members back first; see " + members + ".before-recovery-*.");
         }
     }
 

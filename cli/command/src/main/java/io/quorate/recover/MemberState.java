@@ -3,10 +3,14 @@ package io.quorate.recover;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.Fork;
 import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.HistorySummary.Origin;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
+import io.quorate.runtime.survivor.Survivor;
+import io.quorate.tree.NewestChange;
+import io.quorate.tree.Tree;
 
 /// What the election port of another member shows.
 ///
@@ -23,6 +27,10 @@ record MemberState(ServerId server, Kind kind, long epoch, Zxid last, long recov
         /// It leads, or has a leader.
         LED,
         WITH_DATA,
+        /// It has run alone without writes. Its history counts up to that point, but it cannot lead with it.
+        WITH_BASE,
+        /// It does not vote, because it has acknowledged writes alone.
+        WITH_OWN_WRITES,
         /// It is new, or must not vote with its data.
         WITHOUT_DATA,
         /// It looks for a leader, and does not report its own history: an observer, or perhaps a ZooKeeper.
@@ -40,11 +48,14 @@ record MemberState(ServerId server, Kind kind, long epoch, Zxid last, long recov
         boolean isEmpty = vote.zxid().equals(Zxid.UNKNOWN) || (vote.zxid().equals(Zxid.ZERO) && vote.peerEpoch() == 0);
         HistorySummary history = reply.report().history();
         Origin origin = history == null ? UNKNOWN : history.origin();
+        Fork fork = reply.report().forkOrNone();
         Kind kind;
         if (reply.state() != ServerState.LOOKING) {
             kind = Kind.LED;
+        } else if (history != null && !history.damaged() && countsByBase(fork)) {
+            return new MemberState(server, Kind.WITH_BASE, fork.baseEpoch(), fork.baseZxid(), recovered, origin);
         } else if (reply.report().rejoining() || isEmpty) {
-            kind = Kind.WITHOUT_DATA;
+            kind = fork.open() && fork.written() ? Kind.WITH_OWN_WRITES : Kind.WITHOUT_DATA;
         } else if (vote.leader().equals(server)) {
             return new MemberState(server, Kind.WITH_DATA, vote.peerEpoch(), vote.zxid(), recovered, origin);
         } else {
@@ -55,16 +66,40 @@ record MemberState(ServerId server, Kind kind, long epoch, Zxid last, long recov
                 : new MemberState(server, kind, history.epoch(), history.last(), recovered, origin);
     }
 
+    /// Whether a server has only been started alone, so that its last epochs hold no writes.
+    private static boolean countsByBase(Fork fork) {
+        return fork.open() && fork.kind() == Fork.Kind.ALONE && fork.hasBase() && !fork.written();
+    }
+
+    /// The stopped server on which the command runs. Other software may have added writes to its fork.
+    static MemberState of(ServerId server, Survivor survivor) {
+        Fork fork = survivor.fork();
+        Tree tree = survivor.history().tree();
+        // If a fork has writes of its own, no other history is simply newer.
+        long epoch = fork.open() && fork.written() ? Long.MAX_VALUE : survivor.currentEpoch();
+        Zxid last = tree.zxid();
+        if (countsByBase(fork) && NewestChange.ofDataIn(tree).isAtMost(fork.baseZxid())) {
+            epoch = Math.min(epoch, fork.baseEpoch());
+            last = Zxid.min(last, fork.baseZxid());
+        }
+        return new MemberState(server, Kind.WITH_DATA, epoch, last, survivor.recoveredEpoch(), survivor.origin());
+    }
+
     String description() {
         return switch (kind) {
             case UNREACHABLE -> "cannot be reached";
             case SILENT -> "accepts connections on its election port, but does not reply";
             case LED -> "leads or has a leader";
-            case WITH_DATA -> "runs without a leader, with a history up to zxid " + last;
+            case WITH_DATA, WITH_BASE -> "runs without a leader, with a history up to zxid " + last;
             case WITHOUT_DATA ->
                 "runs without a leader, and has no data that it may vote with"
                         + (last.equals(Zxid.ZERO) ? "" : "; its files reach zxid " + last);
-            case UNKNOWN_DATA -> "runs without a leader, and does not report its history; 'quorate log' shows it there";
+            case WITH_OWN_WRITES ->
+                "has acknowledged writes alone, up to zxid " + last + ". A recovery here sets them aside";
+            case UNKNOWN_DATA ->
+                last.isAfter(Zxid.ZERO)
+                        ? "runs without a leader, and is no candidate; its files reach zxid " + last
+                        : "runs without a leader, and does not report its history; 'quorate log' shows it there";
         };
     }
 }

@@ -40,8 +40,10 @@ final class Objections {
         }
         // The operator chooses between two histories, whatever their zxids.
         Predicate<MemberState> sharesHistory =
-                member -> member.kind() == Kind.WITH_DATA && !member.origin().isForeignTo(own.origin());
-        List<ServerId> withData = new ArrayList<>(idsOf(others, sharesHistory));
+                member -> (member.kind() == Kind.WITH_DATA || member.kind() == Kind.WITH_BASE)
+                        && !member.origin().isForeignTo(own.origin());
+        List<ServerId> withData =
+                new ArrayList<>(idsOf(others, sharesHistory.and(member -> member.kind() == Kind.WITH_DATA)));
         if (mayVote) {
             withData.add(own.server());
             withData.sort(null);

@@ -204,17 +204,11 @@ public final class RecoverCommand extends Subcommand {
     }
 
     private static void check(ServerConfig.Membership membership, Survivor survivor, List<MemberState> others) {
-        // A fork has no vote among other voters. If it has writes of its own, no other history is simply newer.
+        // A fork has no vote among other voters.
         Fork fork = survivor.fork();
         boolean mayVote =
                 survivor.mayVote() && (!fork.open() || membership.ensemble().isQuorum(List.of(membership.self())));
-        var own = new MemberState(
-                membership.self(),
-                MemberState.Kind.WITH_DATA,
-                fork.open() && fork.written() ? Long.MAX_VALUE : survivor.currentEpoch(),
-                survivor.history().tree().zxid(),
-                survivor.recoveredEpoch(),
-                survivor.origin());
+        MemberState own = MemberState.of(membership.self(), survivor);
         Optional<String> objection = Objections.to(own, mayVote, others, membership.configurations());
         if (objection.isPresent()) {
             throw new CommandException(objection.get()

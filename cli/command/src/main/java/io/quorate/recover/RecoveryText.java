@@ -11,6 +11,7 @@ import io.quorate.runtime.survivor.RecoveredMembers;
 import io.quorate.runtime.survivor.Survivor;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.EnsembleConfig;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -49,7 +50,8 @@ record RecoveryText(ServerConfig config, Survivor survivor, Consumer<String> say
 
     void plan(MembersChange change) {
         say.accept("What may be lost:");
-        say.accept("  Every write after zxid " + survivor.history().tree().zxid()
+        say.accept("  Every write after zxid "
+                + MemberState.of(config.membership().self(), survivor).last()
                 + ", even if it was acknowledged. Versions and sequence numbers go back with them.");
         say.accept("What will be done:");
         say.accept("  A new history begins at epoch " + change.epoch() + ", so zxids and fencing numbers keep rising.");
@@ -87,7 +89,9 @@ record RecoveryText(ServerConfig config, Survivor survivor, Consumer<String> say
                     + ", or replacements with the same zoo.cfg and myid. They get this server's data.");
             return;
         }
-        say.accept("It serves alone, and has the only copy of new writes. To grow back:");
+        say.accept("To give up the recovery instead, put back the former members before that start:");
+        say.accept("  " + commandToPutBack(change));
+        say.accept("The recovered server serves alone, and has the only copy of new writes. To grow back:");
         if (membership.ensemble().isObserver(membership.self())) {
             stepsOfObserver(Sentences.servers(formerVoters), change);
             return;
@@ -115,6 +119,8 @@ record RecoveryText(ServerConfig config, Survivor survivor, Consumer<String> say
         say.accept("  2. In their zoo.cfg" + (change.isReconfigurable() ? "" : " and in " + change.file())
                 + ", replace all server.N, group.N, weight.N and dynamicConfigFile lines with:");
         members.lines().lines().forEach(line -> say.accept("       " + line));
+        say.accept(
+                "     If they have a reconfigDirectory, also move zoo.cfg* out of it: those files override zoo.cfg.");
         if (change.isReconfigurable()) {
             say.accept("  3. Start " + voters + ". They join without a vote.");
             say.accept("  4. When they serve, give each server its former role, in 'quorate shell':");
@@ -132,7 +138,13 @@ record RecoveryText(ServerConfig config, Survivor survivor, Consumer<String> say
                         + String.join(
                                 ",",
                                 change.membership().ensemble().lines().lines().toList()) + "'"
-                : "cp " + quoted(change.copy()) + " " + quoted(Path.of(String.valueOf(change.file())));
+                : commandToPutBack(change);
+    }
+
+    /// There is no copy if the recovery has written the first file in `reconfigDirectory`.
+    private static String commandToPutBack(MembersChange change) {
+        String file = quoted(Path.of(String.valueOf(change.file())));
+        return Files.exists(change.copy()) ? "cp " + quoted(change.copy()) + " " + file : "rm " + file;
     }
 
     /// Without `--config`, the script takes the heap and the JVM flags from its own `conf` directory.

@@ -124,6 +124,20 @@ final class RestoreCommandTest {
     }
 
     @Test
+    void theMembersOfARecoveryAreReported() throws IOException {
+        Chapter _ = chapter(1, history.states().get(2), 25, List.of());
+        Path config = Files.writeString(
+                directory.resolve("zoo.cfg"),
+                "dataDir=%s\nclientPort=2181\ninitLimit=5\nsyncLimit=5\nserver.1=127.0.0.1:2881:3881\nserver.2=127.0.0.1:2882:3882:observer\n"
+                        .formatted(directory.resolve("data")));
+
+        CommandRun run = Tool.restore(archive(), "--config", config, "--myid", 1);
+
+        assertThat(run.succeeded()).contains("Restored");
+        assertThat(run.err()).contains("will serve alone", "zoo.cfg.before-recovery-*");
+    }
+
+    @Test
     void aSplicedChapterIsRestoredUpToTheSplice() throws IOException {
         var spliced = new ArrayList<>(history.txns(3, 4));
         spliced.addAll(History.of("b", 9).txns(5, 9));

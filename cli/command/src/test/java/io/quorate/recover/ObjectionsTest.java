@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.Fork;
+import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.ServerState;
@@ -60,6 +62,22 @@ final class ObjectionsTest {
                 .isEmpty();
         assertThat(objection(true, second, reply(3, ServerState.LOOKING, 2, Zxid.of(2, 11), true)))
                 .isEmpty();
+    }
+
+    @Test
+    void aServerWithWritesOfItsOwnIsShownButForbidsNothing() throws Exception {
+        var history = new HistorySummary(
+                new HistorySummary.Origin(0, 1), 5, Zxid.of(5, 3), Zxid.ZERO, false, false, true, false);
+        PeerReport report = PeerReport.NONE
+                .with(false, null, history)
+                .withFork(Fork.begin(Fork.Kind.ALONE, 5, 1).withWritten(true));
+        var vote = new Vote(new ServerId(2), Zxid.UNKNOWN, 1, 0);
+        MemberState fork = MemberState.of(
+                vote.leader(),
+                new ElectionNotification(ServerState.LOOKING, vote, 2, "", PeerCapabilities.NONE, false, report));
+
+        assertThat(fork.description()).startsWith("has acknowledged writes alone, up to zxid 0x500000003");
+        assertThat(objection(true, fork)).isEmpty();
     }
 
     @Test

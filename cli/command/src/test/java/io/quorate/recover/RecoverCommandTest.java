@@ -153,6 +153,26 @@ final class RecoverCommandTest {
         assertThat(children(1)).containsExactlyInAnyOrder("zookeeper", "kept", "new");
     }
 
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(ints = {2, SURVIVOR})
+    void aStandaloneStartDoesNotHideWhichSurvivorIsNewer(int alone) throws Exception {
+        servers = new ThreeServers(directory, "").start();
+        writeWithAndWithoutSurvivor();
+        servers.stop();
+        String members = Files.readString(servers.config(alone));
+        Files.writeString(servers.config(alone), members.replaceAll("(?m)^server\\..*", ""));
+        for (int starts = 0; starts < 3; starts++) {
+            servers.launch(alone);
+            servers.await(() -> servers.status(alone).serving());
+            servers.stop(alone);
+        }
+        Files.writeString(servers.config(alone), members);
+        servers.launch(2);
+
+        assertThat(recover("--keep-members").refused()).contains("Server 2 has a newer history");
+    }
+
     private void reconfigure(String members) throws Exception {
         var admin = new ZooKeeperAdmin(servers.address(SURVIVOR), 40_000, _ -> {});
         while (servers.status(SURVIVOR).config().groups() != null) {

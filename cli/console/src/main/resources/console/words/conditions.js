@@ -150,12 +150,14 @@ export const CONDITIONS = {
     '以下服务器曾脱离集群确认过写入，因此不会加入集群：%s。',
   'Server %s was recovered, and serves as the only voter. To let the other servers join, put its zoo.cfg.before-recovery-EPOCH back as zoo.cfg, and restart it.':
     '服务器 %s 已执行恢复，正作为唯一的投票服务器提供服务。要让其他服务器加入，请将它的 zoo.cfg.before-recovery-EPOCH 还原为 zoo.cfg，然后重启它。',
+  'Server %s serves as the only voter, with all writes of this server and later ones. To add this server again, stop it, move its version-2 aside in dataDir and dataLogDir, start it, and run reconfig -add. To go on without the later writes, stop server %s.':
+    '服务器 %s 正作为唯一的投票服务器提供服务，它拥有本服务器的全部写入以及更晚的写入。要重新加入本服务器，请停止本服务器，移走其 dataDir 和 dataLogDir 中的 version-2，启动后执行 reconfig -add。要放弃更晚的写入并继续，请停止服务器 %s。',
   "Choose which data to keep. To keep the ensemble's data, stop the waiting servers (%s), move their version-2 aside in dataDir and dataLogDir, and start them with the ensemble's configuration. To keep the data of a waiting voter, do that on all other servers.":
     '请选择保留哪份数据。要保留集群的数据，请停止等待中的服务器（%s），移走其 dataDir 和 dataLogDir 中的 version-2，然后用集群的配置启动。要保留某台等待中的投票服务器的数据，请对其余所有服务器执行同样的操作。',
   "This server's znodes differ from its last leader's, so it does not lead. Start the other voters. To let it lead with what its files contain, restart it.":
     '本服务器的 znode 与上一任 leader 不一致，因此不担任 leader。请启动其他投票服务器。要让它以文件中的数据担任 leader，请重启它。',
-  'No voter has a history with which it may lead. Bring the data directories back, or %s':
-    '没有投票服务器持有可用于担任 leader 的历史。请恢复数据目录，或%s',
+  'No voter has a history with which it may lead. If an observer has the data, stop it, and run quorate recover ZOO_CFG there. Otherwise bring the data directories back, or %s':
+    '没有投票服务器持有可用于担任 leader 的历史。如果某台 observer 还有数据，请停止它，并在其上执行 quorate recover ZOO_CFG。否则请恢复数据目录，或%s',
   'stop server %s, run quorate recover ZOO_CFG --keep-members --allow-empty there, and start it. The ensemble then has no znodes.':
     '停止服务器 %s，在其上运行 quorate recover ZOO_CFG --keep-members --allow-empty，然后启动它。此后集群中没有任何 znode。',
   'stop server %s, run quorate recover ZOO_CFG --keep-members there, and start it. Writes after zxid %s are then lost.':

@@ -8,7 +8,7 @@ import java.util.List;
 ///
 /// @param servers the voters that the cause is about, in ascending order
 /// @param survivor the voter with the best history among those that are present, on which to run `quorate recover`
-/// @param last the end of that history; {@link Zxid#ZERO} if it has no txn that can be read
+/// @param last the last txn that such a recovery surely keeps; {@link Zxid#ZERO} if it can read none
 public record Impasse(Cause cause, List<ServerId> servers, ServerId survivor, Zxid last) {
 
     public enum Cause {
@@ -24,10 +24,13 @@ public record Impasse(Cause cause, List<ServerId> servers, ServerId survivor, Zx
         /// No voter has a history with which it may lead.
         NO_HISTORY,
 
-        /// The `servers` have acknowledged writes alone, and the ensemble has a leader without these writes.
+        /// The `servers` have acknowledged writes alone, and the other voters do not take these writes.
         FORKED,
         /// The `survivor` leads as the only voter since its recovery, and gives the others no data yet.
         RECOVERED_ALONE,
+
+        /// The `survivor` was made the only voter by hand, and has continued this server's history.
+        SERVES_ALONE,
 
         /// The tree of this server differs from that of its last leader, so it does not lead.
         WRONG_TREE

@@ -224,7 +224,7 @@ public final class Replica {
             context.standing().configs().onNotification(from, notification);
         }
         if (mayAdoptConfig()
-                && context.standing().configs().accepts(notification)
+                && context.standing().configs().accepts(from, notification)
                 && membership.adoptNewerConfig(from, notification)) {
             // The sender may be a member only now, and reports count only from members.
             if (!acceptReport(from, notification)) {

@@ -77,6 +77,10 @@ public final class Membership {
         return configurations.current();
     }
 
+    public boolean isReconfigurable() {
+        return settings.membership().reconfigurable();
+    }
+
     public boolean isObserver() {
         return config().isObserver(settings.self());
     }

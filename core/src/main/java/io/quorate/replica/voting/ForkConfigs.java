@@ -5,6 +5,7 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.Fork;
 import io.quorate.protocol.peer.HistorySummary;
+import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
@@ -13,6 +14,7 @@ import io.quorate.replica.state.PeerReports;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// Keeps the configurations of a fork from spreading. Their versions have the fork's epochs, so they would replace
@@ -24,23 +26,27 @@ public final class ForkConfigs {
     private final Membership membership;
     private final PeerReports reports;
     private final Supplier<Zxid> committed;
+    private final Predicate<PeerReport> hasYieldedTo;
 
     /// A version that a notification has shown to be void. Another server may still send it.
     private long refutedVersion;
 
+    /// @param hasYieldedTo whether this server has given up its history for the one in that report
     ForkConfigs(
             OwnFork fork,
             ForkElection forks,
             History history,
             Membership membership,
             PeerReports reports,
-            Supplier<Zxid> committed) {
+            Supplier<Zxid> committed,
+            Predicate<PeerReport> hasYieldedTo) {
         this.fork = fork;
         this.forks = forks;
         this.history = history;
         this.membership = membership;
         this.reports = reports;
         this.committed = committed;
+        this.hasYieldedTo = hasYieldedTo;
     }
 
     /// Whether this server sends its configuration without a version.
@@ -59,23 +65,47 @@ public final class ForkConfigs {
     }
 
     /// Whether this server may adopt a newer configuration from that notification.
-    public boolean accepts(ElectionNotification notification) {
+    public boolean accepts(ServerId from, ElectionNotification notification) {
         EnsembleConfig offered = refutedVersion == 0 ? null : membership.tryParse(notification.config());
         if (offered != null && offered.version() == refutedVersion) {
             return false;
         }
         Fork theirs = notification.report().forkOrNone();
+        if (hasLeftoverWeights(from, notification)) {
+            return false;
+        }
         if (!theirs.open() || theirs.isSharedBy(fork.current()) || reports.recoveredEpoch() >= theirs.firstEpoch()) {
             return true;
         }
         EnsembleConfig config = membership.tryParse(notification.config());
-        return history.currentEpoch() == 0 || config == null || !isMadeBy(theirs, config) || hasMissed(theirs, config);
+        return history.currentEpoch() == 0
+                || config == null
+                || !isMadeBy(theirs, config)
+                || hasMissed(theirs, config)
+                || (theirs.kind() != Fork.Kind.RECOVERY && forks.isNewTo(from, notification.report()));
     }
 
-    /// Whether `config` is from a reconfiguration that continues this server's history. An operator may have made
-    /// the survivor of an outage the only voter, and then added this server again.
+    /// Whether a restored server still has the configuration of its recovery, and would overrule a shared history.
+    private boolean hasLeftoverWeights(ServerId from, ElectionNotification notification) {
+        Fork theirs = notification.report().forkOrNone();
+        if (!theirs.open() || theirs.kind() != Fork.Kind.RESTORE || fork.isOpen() || history.currentEpoch() == 0) {
+            return false;
+        }
+        EnsembleConfig config = membership.tryParse(notification.config());
+        return config != null
+                && new Zxid(config.version()).isEpochStart()
+                && config.isQuorum(List.of(from))
+                && !membership.config().isQuorum(List.of(from));
+    }
+
+    /// Whether `config` is from a fork that continues this server's history. An operator may have made
+    /// the survivor of an outage the only voter, and then added this server again, or rewritten its `zoo.cfg`.
     private boolean hasMissed(Fork theirs, EnsembleConfig config) {
-        return !new Zxid(config.version()).isEpochStart()
+        boolean isConfiguredAnew = membership.config().version() == 0
+                && theirs.written()
+                && !fork.isOpen()
+                && history.lastLogged().isAtMost(theirs.baseZxid());
+        return (isConfiguredAnew || !new Zxid(config.version()).isEpochStart())
                 && theirs.kind() == Fork.Kind.ALONE
                 && history.currentEpoch() <= theirs.baseEpoch()
                 && committed.get().isAtMost(theirs.baseZxid());
@@ -104,7 +134,7 @@ public final class ForkConfigs {
         long version = membership.config().version();
         if (isOrphaned() && refutesWeights(from, notification)) {
             onLeadersConfig(notification.config());
-        } else if (isSkippedBy(notification)) {
+        } else if (isSkippedBy(from, notification)) {
             membership.forgetVersion();
         }
         refutedVersion = membership.config().version() < version ? version : refutedVersion;
@@ -112,14 +142,14 @@ public final class ForkConfigs {
 
     /// Whether a leader has a lower version, and would reject this server for ever. This server's version must be
     /// from the start of an earlier epoch, or belong to a history that it gives up.
-    private boolean isSkippedBy(ElectionNotification leaders) {
+    private boolean isSkippedBy(ServerId from, ElectionNotification leaders) {
         Zxid version = new Zxid(membership.config().version());
         boolean isEarlierStart =
                 version.isEpochStart() && version.epoch() > 1 && leaders.vote().peerEpoch() > version.epoch();
         if (leaders.state() != ServerState.LEADING
                 || leaders.report().fork() == null
-                || leaders.report().forkOrNone().open()
-                || !(isEarlierStart || (forks.isOutvoted() && !forks.guardsWrites()))) {
+                || (leaders.report().forkOrNone().open() && !membership.config().isQuorum(List.of(from)))
+                || !(isEarlierStart || hasYieldedTo.test(leaders.report()))) {
             return false;
         }
         EnsembleConfig theirs = membership.tryParse(leaders.config());

@@ -21,8 +21,8 @@ import io.quorate.replica.voting.VotingState.Abstaining;
 import io.quorate.replica.voting.VotingState.Supporting;
 import io.quorate.replica.voting.VotingState.Voting;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Decides how a server votes while it is an open {@link Fork}, or while another voter is an open recovery.
@@ -49,12 +49,14 @@ public final class ForkElection {
     private final Oracle oracle;
 
     private final ForkPeers peers;
+    private final OfferedRecoveries recoveries;
 
     /// The winner of a roll call, which may be this server; null once the winner has left or has lost its history.
     private @Nullable Answer chosen;
 
     private boolean isBaseRefuted;
     private boolean isOutvoted;
+    private boolean hasHadLeader;
     private boolean hasReportedRecovery;
     private List<ServerId> waitingPeers = List.of();
 
@@ -80,6 +82,8 @@ public final class ForkElection {
         this.reports = reports;
         this.oracle = oracle;
         this.peers = peers;
+        recoveries = new OfferedRecoveries(
+                self, fork, right, lineage, history, membership, reports, peers, this::isSharedBy);
     }
 
     // ---- the other servers
@@ -108,7 +112,7 @@ public final class ForkElection {
     private boolean staysApart(ForkPeers.Peer peer) {
         Answer other = peer.answer();
         boolean leadsAnother = peer.state() == ServerState.LEADING
-                && other.fork().name() != fork.current().name();
+                && (!fork.isOpen() || other.fork().name() != fork.current().name());
         return other.hasOwnWrites()
                 && (peer.state() == ServerState.LOOKING || leadsAnother)
                 && !new ForkRules(other).areWritesOn(own());
@@ -124,7 +128,9 @@ public final class ForkElection {
         return new Answer(
                 self,
                 summary,
-                PeerReport.NONE.with(false, lineage.epochs(), summary).withFork(fork.reported()));
+                reports.own(false, false, true)
+                        .with(false, lineage.epochs(), summary)
+                        .withFork(fork.reported()));
     }
 
     private ForkRules rules() {
@@ -137,8 +143,8 @@ public final class ForkElection {
     void review() {
         isOutvoted = fork.isOpen()
                 && !isQuorumAlone()
-                && (hasRivalQuorum(rules()) || (hidesRecovery() && recoveredLeader() != null));
-        Fork recovery = electableRecovery();
+                && (hasRivalQuorum(rules()) || (hidesRecovery() && recoveries.leader() != null));
+        Fork recovery = recoveries.electable();
         if (recovery != null && !isOutvoted) {
             right.limitTo(new Supporting(right.state().reason(), recovery.firstEpoch(), Zxid.ZERO, List.of()));
         } else {
@@ -216,7 +222,9 @@ public final class ForkElection {
 
     private boolean hasElectors(ForkRules rules, List<Answer> others) {
         List<ServerId> side = new ArrayList<>(List.of(self));
-        peers.voters(peer -> rules.covers(peer.answer())).forEach(other -> side.add(other.voter()));
+        if (Stream.concat(others.stream(), peers.departedVoters()).noneMatch(rules::mayBeStaleCopyOf)) {
+            peers.voters(peer -> rules.covers(peer.answer())).forEach(other -> side.add(other.voter()));
+        }
         if (countsOtherServers()
                 && others.stream().noneMatch(rules::defersTo)
                 && peers.departedVoters().noneMatch(rules::awaits)) {
@@ -270,6 +278,17 @@ public final class ForkElection {
         return other != null && rules().isSharedBy(other);
     }
 
+    /// Whether this server is as good as empty for the open fork in `report`: it was only tried out, or is a copy.
+    boolean isNewTo(ServerId from, PeerReport report) {
+        if (fork.isOpen()) {
+            return rules().hasEmptyBase() && !lineage.summary().written();
+        }
+        HistorySummary theirs = lineage.summaryIn(report);
+        return theirs != null
+                && fork.current().name() == 0
+                && new ForkRules(new Answer(from, theirs, report)).isSharedBy(own());
+    }
+
     /// Whether `member` has the name of this server's open fork, but other writes.
     boolean differsOn(@Nullable ServerId member) {
         Answer other = peers.answerOf(member);
@@ -285,17 +304,27 @@ public final class ForkElection {
         return other != null && rules().areWritesOn(other);
     }
 
-    /// Whether a notification would draw this fork to a leader without it.
+    /// Whether a notification would draw this fork to a leader without it, or elect a second leader.
     boolean ignores(ServerId from, ElectionNotification notification) {
         Vote vote = notification.vote();
+        if (recoveries.isIdleRival(vote.leader())
+                || (notification.state() == ServerState.LOOKING && servingSurvivor() != null)) {
+            return true;
+        }
         if (!fork.isOpen() || vote.leader().equals(self) || isSharedBy(vote.leader())) {
             return false;
         }
         return notification.state() == ServerState.LOOKING
                 ? right.state() instanceof Voting
-                        && peers.answerOf(vote.leader()) != null
+                        && (peers.answerOf(vote.leader()) != null || !isSharedBy(from))
                         && vote.peerEpoch() >= history.currentEpoch()
                 : guardsWrites() && !areWritesOn(from);
+    }
+
+    /// Null unless this server waits for a {@link ServingSurvivor}.
+    @Nullable
+    ServerId servingSurvivor() {
+        return hasHadLeader || fork.isOpen() ? null : new ServingSurvivor(membership, lineage, peers).find(this::own);
     }
 
     // ---- as the leader
@@ -331,6 +360,10 @@ public final class ForkElection {
 
     // ---- recoveries
 
+    OfferedRecoveries recoveries() {
+        return recoveries;
+    }
+
     /// Whether this server's recovery is not yet to be reported. Each server that receives it stops, and passes
     /// it on.
     boolean hidesRecovery() {
@@ -351,60 +384,13 @@ public final class ForkElection {
         }
     }
 
-    /// The latest recovery that a voter offers and that this server may elect; null if there is none. This
-    /// server saves nothing of a recovery until that has a quorum.
-    @Nullable
-    Fork electableRecovery() {
-        return peers
-                .voters(peer -> peer.answer().fork().isOpenRecovery()
-                        && peer.answer().history().votes())
-                .stream()
-                .filter(other ->
-                        other.fork().firstEpoch() > Math.max(reports.recoveredEpoch(), history.acceptedEpoch()))
-                .filter(this::mayElect)
-                .map(Answer::fork)
-                .max(Comparator.comparingLong(Fork::firstEpoch))
-                .orElse(null);
-    }
-
-    private boolean mayElect(Answer recovered) {
-        if (right.isRejoining() || !fork.isOpen()) {
-            return right.isRejoining()
-                    || !lineage.summary().written()
-                    || history.currentEpoch() <= recovered.fork().baseEpoch();
-        }
-        if (fork.current().kind() != Fork.Kind.RESTORE) {
-            return !(fork.current().isOpenRecovery() && isQuorumAlone());
-        }
-        // The operator may have given up the recovery, and restored a majority instead.
-        List<ServerId> mayBeRestored =
-                new ArrayList<>(membership.configurations().voterIds());
-        peers.voters(peer -> !isSharedBy(peer.answer().voter())).forEach(other -> mayBeRestored.remove(other.voter()));
-        return peers.hasForkedSinceStart(recovered)
-                || !membership.configurations().isQuorum(mayBeRestored);
-    }
-
-    /// A voter that leads alone since its recovery; null if there is none.
-    @Nullable
-    ServerId recoveredLeader() {
-        return peers
-                .voters(peer -> peer.state() == ServerState.LEADING
-                        && peer.answer().fork().isOpenRecovery())
-                .stream()
-                .filter(other -> other.report().recoveredEpoch() > 0
-                        && other.fork().lastEpoch() > other.fork().firstEpoch())
-                .filter(other -> other.fork().name() != fork.current().name())
-                .map(Answer::voter)
-                .findFirst()
-                .orElse(null);
-    }
-
     /// Whether this server is a fork that may yet have to give way to the other voters.
     boolean isUndecided() {
         return fork.isOpen() && !isQuorumAlone() && (hidesRecovery() || !(right.state() instanceof Voting));
     }
 
     void onSynchronized() {
+        hasHadLeader = true;
         chosen = null;
         isBaseRefuted = false;
         isOutvoted = false;

@@ -7,11 +7,13 @@ import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.OwnFork;
+import io.quorate.replica.state.ReplicaClock;
 import io.quorate.replica.voting.RollCall.Answer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,19 +21,24 @@ import org.jspecify.annotations.Nullable;
 /// The other members that are connected, with their own histories as far as their notifications show them.
 final class ForkPeers {
     /// @param leader the leader or candidate in its last vote
-    record Peer(Answer answer, ServerState state, ServerId leader) {}
+    record Peer(Answer answer, ServerState state, ServerId leader, long heardNanos) {}
+
+    /// Several times the interval at which a waiting server asks.
+    private static final long MAX_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final ServerId self;
     private final OwnFork fork;
     private final Lineage lineage;
     private final Membership membership;
+    private final ReplicaClock clock;
     private final Map<ServerId, Peer> peers = new TreeMap<>();
     private final Map<ServerId, Answer> departed = new TreeMap<>();
 
     /// The name of each member's fork in the first notification since this server's start.
     private final Map<ServerId, Long> firstNames = new TreeMap<>();
 
-    ForkPeers(ServerId self, OwnFork fork, Lineage lineage, Membership membership) {
+    ForkPeers(ServerId self, OwnFork fork, Lineage lineage, Membership membership, ReplicaClock clock) {
+        this.clock = clock;
         this.self = self;
         this.fork = fork;
         this.lineage = lineage;
@@ -50,9 +57,15 @@ final class ForkPeers {
                         ? fork.isOpen()
                         : candidate != null && candidate.fork().open());
         if (before != null && (isEcho || hasOnlyLentItsVote(before.answer(), notification.report()))) {
-            peers.put(from, new Peer(before.answer(), notification.state(), leader));
+            peers.put(from, new Peer(before.answer(), notification.state(), leader, clock.nowNanos()));
         } else if (theirs != null) {
-            peers.put(from, new Peer(new Answer(from, theirs, notification.report()), notification.state(), leader));
+            peers.put(
+                    from,
+                    new Peer(
+                            new Answer(from, theirs, notification.report()),
+                            notification.state(),
+                            leader,
+                            clock.nowNanos()));
         }
         firstNames.putIfAbsent(from, notification.report().forkOrNone().name());
     }
@@ -99,6 +112,23 @@ final class ForkPeers {
     Answer answerOf(@Nullable ServerId member) {
         Peer peer = member == null ? null : peers.get(member);
         return peer == null ? null : peer.answer();
+    }
+
+    /// Whether `member` has sent a notification lately. The connection to a dead machine can stay open for long.
+    boolean isResponsive(@Nullable ServerId member) {
+        Peer peer = member == null ? null : peers.get(member);
+        return peer != null && clock.nowNanos() - peer.heardNanos() < MAX_SILENCE_NANOS;
+    }
+
+    /// The leader that `member` follows with an open fork; null if there is none.
+    @Nullable
+    ServerId leaderOfFork(ServerId member) {
+        Peer peer = peers.get(member);
+        return peer != null
+                        && peer.state() != ServerState.LOOKING
+                        && peer.answer().fork().open()
+                ? peer.leader()
+                : null;
     }
 
     /// Like {@link Lineage#summaryOf}, but never the history of a fork for which ZooKeeper votes.

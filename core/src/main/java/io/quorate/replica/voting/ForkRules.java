@@ -35,14 +35,21 @@ record ForkRules(Answer own) {
                 && (theirs.isBeyond(own.history()) || !other.hasOwnWrites() || new ForkRules(other).areWritesOn(own));
     }
 
-    /// Whether `other` has this fork's txns without its name, as when only snapshots and logs were copied. Only a
-    /// fork that has created the oldest znode itself can tell that by the tree.
+    /// Whether `other` has this fork's txns without its name, as when only snapshots and logs were copied. The tree
+    /// shows that only if `other` cannot be a member of this server's former ensemble: this fork began with the
+    /// history, or a member would have the history's id.
     private boolean isCopiedTo(Answer other) {
-        long oldest = own.history().origin().oldestMillis();
-        boolean hasOwnZnode = fork().firstEpoch() <= 1
+        HistorySummary.Origin origin = own.history().origin();
+        HistorySummary.Origin theirs = other.history().origin();
+        boolean lacksId = fork().kind() == Fork.Kind.ALONE
+                && fork().hasBase()
+                && own.report().enrolledVoters().isEmpty()
+                && origin.historyId() != 0
+                && theirs.historyId() == 0;
+        boolean hasOwnZnode = (fork().firstEpoch() <= 1 || lacksId)
                 && hasEmptyBase()
-                && oldest != Long.MAX_VALUE
-                && oldest == other.history().origin().oldestMillis();
+                && origin.oldestMillis() != Long.MAX_VALUE
+                && origin.oldestMillis() == theirs.oldestMillis();
         return other.fork().name() == 0
                 && other.report().history() != null
                 && (hasOwnZnode
@@ -62,13 +69,23 @@ record ForkRules(Answer own) {
     /// Whether `other` has this fork up to its last write. Copies of a fork share its name, but can differ.
     boolean areWritesOn(Answer other) {
         Zxid write = fork().lastWrite();
-        boolean isRelated =
-                other.fork().name() == fork().name() ? other.fork().lastEpoch() >= write.epoch() : isCopiedTo(other);
+        boolean isRelated = other.fork().name() == fork().name()
+                ? other.fork().lastEpoch() >= write.epoch()
+                : isCopiedTo(other) || hasGoneOnFrom(write, other);
         return isRelated
                 && write.isAtMost(other.history().last())
                 && hasRecordsSince(write, other)
                 && other.epochs().stream()
                         .noneMatch(start -> !own.epochs().contains(start) && start.excludes(write, own.epochs()));
+    }
+
+    /// Whether the records of `other` show an epoch that began with `write` in its history.
+    private boolean hasGoneOnFrom(Zxid write, Answer other) {
+        return own.epochs().stream()
+                        .anyMatch(start ->
+                                start.epoch() == write.epoch() && other.epochs().contains(start))
+                && other.epochs().stream()
+                        .anyMatch(start -> start.after().epoch() == write.epoch() && write.isAtMost(start.after()));
     }
 
     /// Whether `other` would show that it lacks `write`. A server keeps the records of only its latest epochs.
@@ -84,7 +101,24 @@ record ForkRules(Answer own) {
 
     /// Whether `other` is a copy of this fork with further writes, which an ordinary election could lose.
     boolean isContinuedOn(Answer other) {
-        return other.hasOwnWrites() && areWritesOn(other) && !isSharedBy(other);
+        // Release 0.5.0 does not report whether its further txns are writes.
+        boolean hasWrites = other.report().fork() == null
+                ? other.history().votes() && other.history().isBeyond(own.history())
+                : other.hasOwnWrites();
+        return hasWrites && areWritesOn(other) && !isSharedBy(other);
+    }
+
+    /// Whether copies of this fork must not elect each other without `other`, which may have continued their
+    /// history. Unlike restores, such copies show no wish to replace any data.
+    boolean mayBeStaleCopyOf(Answer other) {
+        HistorySummary theirs = other.history();
+        boolean isAhead = !own.history().written()
+                || (theirs.last().isAfter(own.history().last()) && !theirs.isForeignTo(own.history()));
+        return fork().kind() == Fork.Kind.ALONE
+                && theirs.written()
+                && isAhead
+                && !covers(other)
+                && !mayBeElectedBy(other);
     }
 
     /// Whether `other` may elect this fork without regard to its base.

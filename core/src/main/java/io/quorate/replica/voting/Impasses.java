@@ -4,12 +4,16 @@ import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.PeerReport;
+import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Impasse;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.OwnFork;
 import io.quorate.zab.election.Election;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 record Impasses(
         ServerId self,
         boolean mayStartEmpty,
-        boolean isReconfigurable,
         History history,
         Membership membership,
         Election election,
@@ -37,17 +40,23 @@ record Impasses(
         Impasse found = null;
         if (election.isSearching() && history.isIdle() && announcer.isEnabled()) {
             forks.review();
-            ServerId recovered = isReconfigurable || membership.isObserver() ? null : forks.recoveredLeader();
+            ServerId recovered = membership.isReconfigurable() || membership.isObserver()
+                    ? null
+                    : forks.recoveries().leader();
             found = recovered == null || lineage.isVoterFor(recovered)
                     ? callVoters()
                     : new Impasse(Impasse.Cause.RECOVERED_ALONE, List.of(recovered), recovered, Zxid.ZERO);
+            Impasse apart = impasseOfOtherMembers();
+            if (apart != null && (found == null ? !isQuorumLooking() : found.cause() == Impasse.Cause.ABSENT_VOTERS)) {
+                found = apart;
+            }
         }
         return found == null ? impasseOfSingleServers() : found;
     }
 
     private @Nullable Impasse callVoters() {
         HistorySummary own = lineage.summary();
-        if (lineage.isUndisputed(own) || forks.electableRecovery() != null) {
+        if (lineage.isUndisputed(own) || forks.recoveries().electable() != null) {
             return null;
         }
         boolean isFork = fork.isOpen() && !right.isRejoining();
@@ -65,12 +74,43 @@ record Impasses(
         return running.isAwaited() ? running.impasse(mayStartEmpty) : null;
     }
 
+    /// The voters that serve a fork with other members, and their leader. They run already, so the advice to start
+    /// them would not help.
+    private @Nullable Impasse impasseOfOtherMembers() {
+        SortedSet<ServerId> apart = new TreeSet<>();
+        for (ServerId voter : membership.configurations().voterIds()) {
+            ServerId leader = peers.leaderOfFork(voter);
+            RollCall.Answer leaders = peers.answerOf(leader);
+            if (leader != null
+                    && (membership.config().isObserver(leader)
+                            || (leaders != null && leaders.hasOwnWrites() && !lineage.isVoterFor(leader)))) {
+                apart.addAll(List.of(voter, leader));
+            }
+        }
+        return apart.isEmpty()
+                        || !membership.configurations().isVoter(self)
+                        || forks.recoveries().leader() != null
+                        || forks.servingSurvivor() != null
+                ? null
+                : new Impasse(Impasse.Cause.FORKED, List.copyOf(apart), apart.first(), Zxid.ZERO);
+    }
+
+    private boolean isQuorumLooking() {
+        List<ServerId> looking = new ArrayList<>(List.of(self));
+        peers.voters(peer -> peer.state() == ServerState.LOOKING).forEach(other -> looking.add(other.voter()));
+        return membership.configurations().isQuorum(looking);
+    }
+
     private @Nullable Impasse impasseOfSingleServers() {
         if (!election.isSearching()) {
             List<ServerId> waiting = forks.waitingPeers();
             return waiting.isEmpty() || waiting.contains(election.leader()) || !announcer.isBroadcasting()
                     ? null
                     : new Impasse(Impasse.Cause.FORKED, waiting, waiting.getFirst(), Zxid.ZERO);
+        }
+        ServerId survivor = forks.servingSurvivor();
+        if (survivor != null) {
+            return new Impasse(Impasse.Cause.SERVES_ALONE, List.of(survivor), survivor, Zxid.ZERO);
         }
         return forks.isOutvoted() && forks.guardsWrites()
                 ? new Impasse(Impasse.Cause.FORKED, List.of(self), self, Zxid.ZERO)

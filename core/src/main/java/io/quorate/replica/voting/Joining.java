@@ -103,7 +103,16 @@ public final class Joining {
     public boolean lacksRecovery(PeerMessage.LeaderInfo leader) {
         boolean isReplaced =
                 discardsFork() && leader.fork() != null && reports.recoveredEpoch() <= history.currentEpoch();
-        return leader.newEpoch() < reports.recoveredEpoch() && !isReplaced;
+        return leader.newEpoch() < reports.recoveredEpoch() && !isReplaced && !hasOnlyHeardOfRecovery(leader);
+    }
+
+    /// Whether this server is empty, and the voters have been replaced since they told it of a recovery. The leader
+    /// has read that report, and would otherwise have stopped.
+    private boolean hasOnlyHeardOfRecovery(PeerMessage.LeaderInfo leader) {
+        return leader.fork() != null
+                && knowsItsLeader()
+                && history.currentEpoch() == 0
+                && leader.newEpoch() < reports.recoveredEpoch();
     }
 
     private boolean hasOwnFork(PeerMessage.LeaderInfo leader) {
@@ -122,8 +131,11 @@ public final class Joining {
     /// A leader has admitted this server, which is about to write to its disk.
     public void onAdmitted(PeerMessage.LeaderInfo leader) {
         lineage.setLeadersId(leader.historyId());
+        if (hasOnlyHeardOfRecovery(leader)) {
+            reports.forgetHistory(reports.recoveredEpoch());
+        }
         compareWith(leader);
-        Fork recovery = rollbacks.isEnabled() ? forks.electableRecovery() : null;
+        Fork recovery = rollbacks.isEnabled() ? forks.recoveries().electable() : null;
         if (recovery != null && recovery.name() == nextFork.name()) {
             right.supersede("A quorum has elected the recovery in epoch " + recovery.firstEpoch());
             reports.onRecovery(recovery.firstEpoch());

@@ -262,6 +262,7 @@ public final class Lineage {
         Fork theirFork = theirs.forkOrNone();
         return theirHistory != null
                 && (theirHistory.origin().historyId() != reports.historyId()
+                        || marks.hasOtherRecordOfAnEpoch(theirs.progress())
                         || (theirFork.open() && !theirFork.isSharedBy(fork.current())));
     }
 

@@ -161,6 +161,14 @@ final class Marks {
         return theirs != null && !Collections.disjoint(epochs, theirs.epochs());
     }
 
+    /// Whether both histories have established an epoch with the same number, each on its own.
+    boolean hasOtherRecordOfAnEpoch(@Nullable Progress theirs) {
+        return theirs != null
+                && theirs.epochs().stream()
+                        .anyMatch(start ->
+                                epochs.stream().anyMatch(own -> own.epoch() == start.epoch() && !own.equals(start)));
+    }
+
     /// Whether the last epoch in which this server has txns is a part of the history of `member`.
     boolean isLastEpochKnownTo(@Nullable ServerId member) {
         return member != null

@@ -194,7 +194,25 @@ final class RollCall {
     }
 
     private Impasse impasse(Cause cause, List<ServerId> servers) {
-        return new Impasse(cause, servers, best().voter(), best().history().last());
+        Answer best = best();
+        // A later election ranks a server above a fork that has all its txns, or that the operator has recovered.
+        Answer survivor = answers.stream()
+                .filter(answer ->
+                        answer.hasOwnWrites() && answer.fork().hasBase() && !answer.isAbandoned() && mayLead(answer))
+                .filter(answer -> (answer.fork().isOpenRecovery()
+                                || answer.fork()
+                                        .baseZxid()
+                                        .equals(best.history().last()))
+                        && !answer.history().isForeignTo(best.history()))
+                .max(ORDER)
+                .orElse(best);
+        Zxid base = survivor.fork().baseZxid();
+        boolean lacksTxns = !survivor.equals(best) && best.history().last().isAfter(base) && base.isAfter(Zxid.ZERO);
+        return new Impasse(
+                cause,
+                servers,
+                survivor.voter(),
+                lacksTxns ? base : survivor.history().last());
     }
 
     private List<ServerId> voters(Predicate<Answer> filter) {

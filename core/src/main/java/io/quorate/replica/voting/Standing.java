@@ -2,11 +2,9 @@ package io.quorate.replica.voting;
 
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ElectionNotification;
-import io.quorate.protocol.peer.Fork;
 import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.PeerReport;
-import io.quorate.protocol.peer.Progress;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Impasse;
 import io.quorate.replica.Recovered;
@@ -25,7 +23,6 @@ import io.quorate.replica.voting.VotingState.Voting;
 import io.quorate.session.LocalSessions;
 import io.quorate.zab.election.Election;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 /// A vote counts only if the server is also a voter of the active or the proposed configuration, so never that of an
 /// observer. `Eligibility` and `VoteOrder` decide who can be elected.
 public final class Standing {
-    /// Voters tell an observer only what it asks, and its advice must not outlast their wait.
-    private static final long OBSERVER_ASKS_NANOS = TimeUnit.SECONDS.toNanos(2);
+    /// Voters tell a non-voter only what it asks, and its advice must not outlast their wait.
+    private static final long NON_VOTER_ASKS_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final ServerId self;
     private final History history;
@@ -44,6 +41,7 @@ public final class Standing {
     private final PeerReports reports;
     private final OwnFork fork;
     private final Impasses impasses;
+    private final Abstentions abstentions;
     private final ForkElection forks;
     private final ForkConfigs configs;
     private final VotingRight right;
@@ -55,7 +53,6 @@ public final class Standing {
     private final Election election;
     private final ReplicaClock clock;
     private final Outbox outbox;
-    private final boolean isReconfigurable;
 
     private @Nullable Impasse impasse;
     private PeerReport report = PeerReport.NONE;
@@ -79,7 +76,6 @@ public final class Standing {
         this.membership = membership;
         this.reports = reports;
         this.fork = fork;
-        isReconfigurable = settings.membership().reconfigurable();
         this.election = election;
         this.clock = clock;
         this.outbox = outbox;
@@ -92,12 +88,14 @@ public final class Standing {
             fork.onFoundStandalone(historyId == 0 ? own.origin().oldestMillis() : historyId, own.written());
         }
 
-        ForkPeers peers = new ForkPeers(self, fork, lineage, membership);
+        ForkPeers peers = new ForkPeers(self, fork, lineage, membership, clock);
         forks = new ForkElection(self, recovered, fork, right, lineage, history, membership, reports, peers, oracle);
-        configs = new ForkConfigs(fork, forks, history, membership, reports, marks::committed);
+        configs = new ForkConfigs(fork, forks, history, membership, reports, marks::committed, this::hasYieldedTo);
         configs.onRecovered(recovered.tree());
         announcer = new MarkAnnouncer(settings, marks, election, clock, outbox, this::updateSupportAndReport);
         rollbacks = new Rollbacks(settings, marks, history, election, clock, outbox, announcer);
+        abstentions = new Abstentions(
+                self, history, membership, reports, fork, right, lineage, marks, announcer, rollbacks, election);
         joining = new Joining(
                 settings,
                 right,
@@ -116,7 +114,6 @@ public final class Standing {
         impasses = new Impasses(
                 self,
                 recovered.mayStartEmpty(),
-                isReconfigurable,
                 history,
                 membership,
                 election,
@@ -170,6 +167,7 @@ public final class Standing {
     /// @param isBroadcasting whether this server has the history of its leader
     /// @return whether the state has changed, so that the server must look for a leader again
     public boolean onNotification(ServerId from, ElectionNotification notification, boolean isBroadcasting) {
+        boolean hadSurvivor = forks.servingSurvivor() != null;
         if (isOtherMember(from)) {
             lineage.onNotification(from, notification);
             forks.onNotification(from, notification);
@@ -177,7 +175,9 @@ public final class Standing {
                 lineage.adoptIdOf(from);
             }
         }
-        return onReport(from, notification.report(), lineage.summaryOf(from));
+        // The votes that have arrived before the survivor's notification must not count either.
+        return onReport(from, notification.report(), lineage.summaryOf(from))
+                || (!hadSurvivor && forks.servingSurvivor() != null);
     }
 
     /// Like {@link #onNotification}.
@@ -191,54 +191,14 @@ public final class Standing {
         reports.onReport(from, theirs, clock.wallMillis());
         if (rollbacks.isEnabled() && isOtherMember(from)) {
             if (fork.isOpen() && !right.isRejoining() && !forks.isSharedBy(from)) {
-                onReportOutsideFork(from, theirs);
+                abstentions.onReportOutsideFork(from, theirs);
             } else {
-                onReportOfMember(from, theirs, theirHistory);
+                abstentions.onReportOfMember(from, theirs, theirHistory);
             }
             reviewForks();
         }
         publish();
         return !state().equals(before) || wasOutvoted != forks.isOutvoted();
-    }
-
-    /// The roster and the marks describe the base at most, which `ForkRules` checks. Only a recovery overrules
-    /// a fork.
-    private void onReportOutsideFork(ServerId from, PeerReport theirs) {
-        announcer.onReport(from, withoutMarks(theirs.progress()));
-        if (lineage.isAboutOwnHistory(theirs, true) && !isReplacedRecovery(from, theirs)) {
-            reports.onRoster(from, theirs);
-            abstainByRoster(from);
-        }
-    }
-
-    private void onReportOfMember(ServerId from, PeerReport theirs, @Nullable HistorySummary theirHistory) {
-        boolean isForeign = lineage.isForeign(theirHistory);
-        if (lineage.isAboutOwnHistory(theirs, isForeign) && !isReplacedRecovery(from, theirs)) {
-            reports.onRoster(from, theirs);
-        }
-        abstainByRoster(from);
-        // The marks of a foreign history are of other servers with the same ids.
-        announcer.onReport(from, isForeign ? withoutMarks(theirs.progress()) : theirs.progress());
-        if (!isForeign) {
-            abstainIfOlderCopy(from, theirs.progress());
-        }
-        if (theirHistory != null && state() instanceof Voting) {
-            abstainIfOtherHistoryWins(from, theirs, theirHistory);
-        }
-    }
-
-    /// Whether a forgotten observer has a recovery that a restore of the voters has since replaced.
-    private boolean isReplacedRecovery(ServerId from, PeerReport theirs) {
-        Fork own = fork.current();
-        return own.kind() == Fork.Kind.RESTORE
-                && theirs.recoveredEpoch() > history.currentEpoch()
-                && theirs.forkOrNone().kind() == Fork.Kind.RECOVERY
-                && theirs.forkOrNone().baseEpoch() < own.firstEpoch()
-                && !membership.configurations().isVoter(from);
-    }
-
-    private static @Nullable Progress withoutMarks(@Nullable Progress progress) {
-        return progress == null ? null : new Progress(Map.of(), progress.epochs());
     }
 
     /// A learner keeps the vote with which it has chosen its leader.
@@ -249,62 +209,14 @@ public final class Standing {
     }
 
     private void endForkIfShared() {
-        if (fork.isOpen() && isReconfigurable && announcer.isBroadcasting()) {
+        if (fork.isOpen() && membership.isReconfigurable() && announcer.isBroadcasting()) {
             configs.endForkIfShared();
         }
     }
 
-    private void abstainByRoster(ServerId from) {
-        boolean isEmpty = history.currentEpoch() == 0 && !lineage.hasTxns();
-        if (lineage.summary().epoch() < reports.recoveredEpoch()) {
-            // The operator has accepted the loss of this server's last txns.
-            rollbacks.forgetOwnHistory();
-            if (!right.isRejoining() || state().reason() == Rejoin.OUTDATED) {
-                right.abstain(
-                        Transition.SUPERSEDED,
-                        isEmpty ? Rejoin.EMPTY : Rejoin.SUPERSEDED,
-                        "Server %s reports a recovery in epoch %d, in which this server has not taken part"
-                                .formatted(from, reports.recoveredEpoch()));
-            }
-        } else if (isEmpty && reports.isEnrolled(self) && right.mayLoseWrites()) {
-            right.abstain(
-                    Transition.DATA_LOST,
-                    Rejoin.EMPTY,
-                    "Server %s knows this server as a former member, but its data is gone".formatted(from));
-        }
-    }
-
-    /// A server that has its leader's history ignores its mark, because it lacks nothing.
-    private void abstainIfOlderCopy(ServerId from, @Nullable Progress theirs) {
-        Progress.Mark known = theirs == null || announcer.isBroadcasting() ? Progress.Mark.NONE : theirs.markOf(self);
-        if (marks.takeProofOfRollback(known) && history.currentEpoch() > 0 && right.mayLoseWrites()) {
-            right.abstain(
-                    Transition.DATA_LOST,
-                    Rejoin.OUTDATED,
-                    "This server has gone back in time: server %s knows a later state of it, at zxid %s, so its data directory is an older copy"
-                            .formatted(from, known.zxid()));
-        }
-    }
-
-    /// No history yields to one that no roll call would choose: that of an observer, or from before a recovery.
-    private void abstainIfOtherHistoryWins(ServerId from, PeerReport theirReport, HistorySummary theirs) {
-        HistorySummary own = lineage.summary();
-        boolean mayWin = membership.configurations().isVoter(from) && theirs.epoch() >= theirReport.recoveredEpoch();
-        boolean isFork = theirReport.forkOrNone().open();
-        // A server without a leader may merely lag behind the first write.
-        boolean isUnused = own.provisional()
-                && !own.written()
-                && ((lineage.isLeading() && lineage.hasTxns()) || announcer.isBroadcasting());
-        boolean yields = (own.yieldsTo(theirs) && !(isFork && reports.isEnrolled(from)))
-                || (isUnused && theirs.written() && !theirs.damaged() && lineage.isUnrelatedTo(theirReport));
-        if (mayWin && yields) {
-            right.supersede(
-                    "Server %s has another history, which this server lacked when it began its own".formatted(from));
-        } else if (theirs.isForeignTo(own)
-                && lineage.isServedByQuorum(
-                        other -> other.isForeignTo(own) && (membership.isObserver() || !other.yieldsTo(own)))) {
-            right.supersede("The ensemble has another history than this server's data directory");
-        }
+    private boolean hasYieldedTo(PeerReport leaders) {
+        return (forks.isOutvoted() && !forks.guardsWrites())
+                || (state().reason() == Rejoin.SUPERSEDED && lineage.isForeign(lineage.summaryIn(leaders)));
     }
 
     /// Whether this server must ignore a notification, as an election with it would overwrite one of two histories.
@@ -342,8 +254,12 @@ public final class Standing {
         if (found == null && hasWrongTree && election.isSearching()) {
             found = new Impasse(Impasse.Cause.WRONG_TREE, List.of(self), self, history.lastLogged());
         }
-        if (found != null && election.isSearching() && membership.isObserver()) {
-            election.resendBy(clock.nowNanos() + OBSERVER_ASKS_NANOS);
+        if (found != null
+                && election.isSearching()
+                && (membership.isObserver()
+                        || found.cause() == Impasse.Cause.SERVES_ALONE
+                        || found.cause() == Impasse.Cause.RECOVERED_ALONE)) {
+            election.resendWithin(NON_VOTER_ASKS_NANOS, clock.nowNanos());
         }
         if (!Objects.equals(found, impasse)) {
             impasse = found;
@@ -400,6 +316,15 @@ public final class Standing {
             reports.enroll(election.leader());
             publish();
             isUnannounced |= !report.enrolledVoters().isEmpty();
+        }
+        if (fork.isOpen()
+                && rollbacks.isEnabled()
+                && fork.current().written()
+                && !report.forkOrNone().written()) {
+            // The other members of a fork may follow another leader, and must report that it lacks this write.
+            publish();
+            isUnannounced = true;
+            election.notifier().announceStateToObservers();
         }
         if (isUnannounced) {
             isUnannounced = false;

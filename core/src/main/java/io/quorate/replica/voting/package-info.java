@@ -1,7 +1,7 @@
 /// Which servers may vote, and which history counts. Start at `VotingState` and `Transition`.
 ///
-/// `Standing` receives and sends the reports, `VotingRight` changes the state, and `Joining` takes a leader's
-/// history. `ForkElection` limits the vote of a server that has begun an epoch alone.
+/// `Standing` receives and sends the reports, and `Abstentions` judges them. `VotingRight` changes the state, and
+/// `Joining` takes a leader's history. `ForkElection` limits the vote of a server that has begun an epoch alone.
 ///
 /// Storage commands become durable in the order in which they are emitted. A learner relies on this sequence:
 ///

@@ -268,8 +268,9 @@ public final class Election {
     }
 
     /// Shortens the backoff of a running election.
-    public void resendBy(long nanos) {
-        resend.dueBy(nanos);
+    public void resendWithin(long delayNanos, long nowNanos) {
+        resendIntervalNanos = Math.min(resendIntervalNanos, delayNanos);
+        resend.dueBy(nowNanos + delayNanos);
     }
 
     /// `peer` has disconnected, so its vote is not awaited.

@@ -30,12 +30,16 @@ public final class ImpasseAdvice {
                 Sentence.of(
                         "Server %s was recovered, and serves as the only voter. To let the other servers join, put its zoo.cfg.before-recovery-EPOCH back as zoo.cfg, and restart it.",
                         servers);
+            case SERVES_ALONE ->
+                Sentence.of(
+                        "Server %s serves as the only voter, with all writes of this server and later ones. To add this server again, stop it, move its version-2 aside in dataDir and dataLogDir, start it, and run reconfig -add. To go on without the later writes, stop server %s.",
+                        servers, servers);
             case WRONG_TREE ->
                 Sentence.of(
                         "This server's znodes differ from its last leader's, so it does not lead. Start the other voters. To let it lead with what its files contain, restart it.");
             case NO_HISTORY ->
                 Sentence.of(
-                        "No voter has a history with which it may lead. Bring the data directories back, or %s",
+                        "No voter has a history with which it may lead. If an observer has the data, stop it, and run quorate recover ZOO_CFG there. Otherwise bring the data directories back, or %s",
                         command(impasse));
         };
     }

@@ -1,14 +1,16 @@
 package io.quorate.runtime.disk;
 
+import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.Fork;
 import io.quorate.replica.Roster;
 import io.quorate.replica.voting.Lineage;
 import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.RejoinMarker;
 import io.quorate.tree.NewestChange;
 import io.quorate.tree.Tree;
 
-/// Removes the records of a server that has only been tried out, if an ensemble's files were then copied over its
-/// own. ZooKeeper's files replace none of these records, which would make the copy look like another history.
+/// Removes the records of a server that has only been tried out, if other files were then copied over its own.
+/// The records that the copy has not replaced would make the copy look like another history.
 final class StaleRecords {
     private StaleRecords() {}
 
@@ -25,13 +27,22 @@ final class StaleRecords {
         RosterFile rosterFile = new RosterFile(directory.rosterFile());
         Roster roster = rosterFile.read();
         long epoch = directory.epochs().current();
+        long oldestMillis = Lineage.originOf(0, tree).oldestMillis();
+        boolean isRosterStale = roster.enrolledVoters().isEmpty() && oldestMillis < roster.historyId();
         // An epoch that this server has begun alone must stay a fork, unless the copy has reached it too.
-        if (roster.enrolledVoters().isEmpty()
-                && Lineage.originOf(0, tree).oldestMillis() < roster.historyId()
-                && (epoch > fork.lastEpoch() || NewestChange.ofDataIn(tree).epoch() >= epoch)) {
+        boolean isReached =
+                epoch > fork.lastEpoch() || NewestChange.ofDataIn(tree).epoch() >= epoch;
+        boolean hasJoinedNoLeader =
+                directory.epochs().accepted() <= fork.lastEpoch() && directory.rejoinMarker() == RejoinMarker.NONE;
+        if (isRosterStale && (isReached || hasJoinedNoLeader)) {
             directory.progress().delete();
             rosterFile.write(Roster.EMPTY);
+        }
+        if (isRosterStale && isReached) {
             forkFile.write(Fork.NONE);
+        } else if (oldestMillis != Long.MAX_VALUE && hasJoinedNoLeader) {
+            // All copies of these files get the same name.
+            forkFile.write(fork.renamed(oldestMillis).withBase(0, Zxid.ZERO));
         }
     }
 }

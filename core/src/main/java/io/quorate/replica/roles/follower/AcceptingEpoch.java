@@ -4,6 +4,7 @@ import io.quorate.model.Sentence;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.SnapshotPart;
+import io.quorate.protocol.peer.Vote;
 import io.quorate.replica.Event;
 import io.quorate.replica.learner.DeferredSnapshot;
 import io.quorate.replica.voting.Joining;
@@ -58,7 +59,10 @@ final class AcceptingEpoch extends FollowerPhase {
         PeerMessage.AckEpoch request = context.standing()
                 .rollbacks()
                 .snapshotRequest(currentEpoch, context.standing().joining().hasDiverged());
-        if (request != null) {
+        if (request != null && isLeaderInEpochZero()) {
+            hidesTxns = history.lastLogged().isAfter(Zxid.ZERO);
+            link.send(new PeerMessage.AckEpoch(Zxid.ZERO, request.currentEpoch()));
+        } else if (request != null) {
             link.send(request);
         } else if (deferredSnapshot.mayReportHistory(context.needsSnapshot(), currentEpoch.isPresent())) {
             boolean isUnproven = context.standing().joining().isUnproven();
@@ -71,6 +75,15 @@ final class AcceptingEpoch extends FollowerPhase {
             Zxid reported = hidesTxns && mayBeEmpty ? Zxid.startOf(history.acceptedEpoch() + 1) : Zxid.ZERO;
             link.send(new PeerMessage.AckEpoch(reported, OptionalLong.empty()));
         }
+    }
+
+    /// A former standalone ZooKeeper would reject the usual request for a snapshot as ahead of its own history.
+    private boolean isLeaderInEpochZero() {
+        Vote vote = context.election().vote();
+        return leaderInfo.fork() == null
+                && role.knowsLeader()
+                && vote.peerEpoch() == 0
+                && (vote.zxid().isAfter(Zxid.ZERO) || history.lastLogged().equals(Zxid.ZERO));
     }
 
     @Override

@@ -242,8 +242,13 @@ final class OperatedEnsemble {
                 List<Integer> side = members.all().stream()
                         .filter(server -> servers.contains(server) != keepsThese)
                         .toList();
+                List<Integer> withOwnMembers = side.stream()
+                        .filter(servers::contains)
+                        .filter(site::serves)
+                        .toList();
                 side.forEach(server -> stop(server, false));
                 side.forEach(this::empty);
+                withOwnMembers.forEach(server -> site.configure(server, members));
             }
         }
     }

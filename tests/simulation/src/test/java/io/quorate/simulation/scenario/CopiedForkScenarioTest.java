@@ -2,13 +2,17 @@ package io.quorate.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.model.Zxid;
 import io.quorate.simulation.operator.Members;
 import io.quorate.simulation.operator.Site.Advice;
+import io.quorate.simulation.operator.Software;
+import io.quorate.storage.directory.DataDirectory;
 import io.quorate.tree.Tree;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +43,127 @@ final class CopiedForkScenarioTest {
         ensemble.assertServe(Set.of(1, 2), 1, 2);
         ensemble.assertServe(Set.of(1, 2), 3);
         assertThat(List.of(1, 2, 3)).noneMatch(ensemble::reportsLostWrites);
+    }
+
+    @Test
+    void anOriginalThatBeganUnderAnEarlierReleaseBeatsCopiesOfItsLogs() {
+        ForkedEnsemble ensemble = copied(true);
+        ensemble.site.files(1).delete(DataDirectory.FORK::equals);
+        ensemble.runAlone(1, 2);
+
+        ensemble.assertServe(Set.of(1, 2), 1, 2);
+        ensemble.assertServe(Set.of(1, 2), 3);
+    }
+
+    /// Leaves the files of a standalone ZooKeeper, with the same znodes.
+    private static void moveToEpochZero(ForkedEnsemble ensemble, int server, int txns) {
+        Tree tree = ensemble.site.files(server).loadAsZooKeeper().tree();
+        ensemble.empty(server);
+        Scenario scenario = ensemble.site.scenario();
+        new DiskCopy(scenario.machine(server).disk(), scenario.world().setting().storage())
+                .fill(tree.withZxid(Zxid.of(0, txns)));
+        ensemble.site.files(server).delete(name -> !name.startsWith("snapshot."));
+    }
+
+    @Test
+    void copiesOfAStandaloneZooKeeperWaitForAServerThatMayBeTheirOriginal() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        for (int server : List.of(2, 1)) {
+            ensemble.runAlone(server, server);
+            moveToEpochZero(ensemble, server, 100 - server);
+        }
+        ensemble.fill(ensemble.site.copy(2), 3);
+
+        ensemble.assertWait(1, 2);
+        ensemble.assertWait(1, 2, 3);
+
+        assertThat(ensemble.site.adviceOf(1)).isEqualTo(new Advice.Recover(List.of(1, 2, 3)));
+        ensemble.recover(1, true);
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStandaloneZooKeeperLeadsAUsedMachineOutOfEpochZero(boolean isCopy) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        ensemble.runAlone(3, 1);
+        if (isCopy) {
+            ensemble.fill(ensemble.site.copy(3), 2);
+            moveToEpochZero(ensemble, 2, 50);
+        } else {
+            ensemble.runAlone(2);
+        }
+        ensemble.runAlone(3, 2);
+        moveToEpochZero(ensemble, 3, 100);
+        ensemble.site.install(3, Software.ZOOKEEPER);
+
+        ensemble.assertServe(Set.of(1, 2), 2, 3);
+    }
+
+    @Test
+    void unusedClonesOfAnOlderImageYieldToDataWithoutAnId() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        ensemble.runAlone(1);
+        IntConsumer image = ensemble.site.copy(1);
+        ensemble.empty(1);
+        ensemble.begun().stop(1);
+        ensemble.site.removeQuoratesFiles(1);
+        ensemble.fill(image, 2, 3);
+
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
+    }
+
+    @Test
+    void unusedMachinesOfOneImageYieldToTheOneWithWrites() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        ensemble.runAlone(1);
+        ensemble.fill(ensemble.site.copy(1), 2, 3);
+        ensemble.runAlone(1, 1);
+        List.of(2, 3).forEach(ensemble::runAlone);
+        ensemble.serve(2, 3);
+
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aUsedMachineThatListsItselfAsAVoterJoinsAnOnlyVoter(boolean isCopy) {
+        Members one = Members.STANDALONE.withVoter(1);
+        ForkedEnsemble ensemble = new ForkedEnsemble(true, one);
+        ensemble.serve(1);
+        ensemble.write(1, 1);
+        if (isCopy) {
+            ensemble.fill(ensemble.site.copy(1), 2);
+            ensemble.site.removeQuoratesFiles(2);
+        } else {
+            ensemble.runAlone(2);
+        }
+        ensemble.site.configure(2, one.withVoter(2));
+
+        ensemble.assertServe(Set.of(1), 2);
+
+        assertThat(ensemble.site.reconfigure(1, one.withVoter(2))).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOnlyVoterJoinsItsFormerObserverIfThatHasAllItsWrites(boolean hasAll) {
+        ForkedEnsemble ensemble = observedOnlyVoter();
+        ensemble.stop(2);
+        if (!hasAll) {
+            ensemble.write(1, 2);
+        }
+        ensemble.stop(1);
+        ensemble.runAlone(2, 3);
+        List.of(1, 2).forEach(server -> ensemble.site.configure(server, new Members(List.of(2), List.of(1))));
+        ensemble.serve(2);
+
+        if (hasAll) {
+            ensemble.assertServe(Set.of(1, 3), 1);
+        } else {
+            ensemble.assertWait(1);
+        }
+        assertThat(ensemble.reportsLostWrites(1)).isFalse();
     }
 
     @Test
@@ -157,17 +282,56 @@ final class CopiedForkScenarioTest {
         assertThat(ensemble.reportsLostWrites(2)).isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void replacementsFromTheFirstImageDoNotOverruleTheSurvivor(boolean areFirst) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        ensemble.runAlone(1);
+        IntConsumer image = ensemble.site.copy(1);
+        ensemble.fill(image, 2, 3);
+        ensemble.begun().fill(image, 2, 3);
+        List.of(2, 3).forEach(ensemble::runAlone);
+        if (areFirst) {
+            ensemble.stop(1);
+            ensemble.serve(2, 3);
+        } else {
+            ensemble.assertWait(2);
+        }
+
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
+    }
+
     @Test
-    void zooKeepersFilesMayBeCopiedOverDirectoriesThatWereTriedOut() {
+    void copiesWaitForAnOriginalThatNoLongerHasTheRecordOfTheirEpoch() {
+        ForkedEnsemble ensemble = copied(false);
+        List.of(2, 3, 4).forEach(write -> ensemble.runAlone(1, write));
+
+        ensemble.assertWait(1, 2);
+        ensemble.assertWait(1, 2, 3);
+
+        ensemble.recover(1, true);
+        ensemble.assertServe(Set.of(1, 2, 3, 4), 1, 2, 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Quorate", "ZooKeeper", "standalone ZooKeeper"})
+    void filesMayBeCopiedOverDirectoriesThatWereTriedOut(String source) {
         ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
         ensemble.stop(1, 2, 3);
-        ensemble.site.removeQuoratesFiles(3);
+        if (source.equals("ZooKeeper")) {
+            ensemble.site.removeQuoratesFiles(3);
+        } else if (source.equals("standalone ZooKeeper")) {
+            moveToEpochZero(ensemble, 3, 100);
+        }
         Map<Path, byte[]> files = ensemble.site.files(3).contents();
         for (int server : List.of(1, 2, 3)) {
             ensemble.empty(server);
             ensemble.site.configure(server, Members.STANDALONE);
-            ensemble.serve(server);
-            ensemble.stop(server);
+            // The znodes have zxids of epoch 1, but a standalone ZooKeeper is always behind a tried-out server.
+            for (int starts = source.startsWith("standalone") ? 2 : 1; starts > 0; starts--) {
+                ensemble.serve(server);
+                ensemble.stop(server);
+            }
             ensemble.site.configure(server, ForkedEnsemble.THREE);
             Map<Path, byte[]> merged = ensemble.site.files(server).contents();
             merged.putAll(files);

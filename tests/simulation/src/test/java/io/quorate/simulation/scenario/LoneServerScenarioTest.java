@@ -303,6 +303,96 @@ final class LoneServerScenarioTest {
     }
 
     @Test
+    void anObserverDropsItsConfigurationWithItsHistory() {
+        Members one = new Members(List.of(3), List.of(4));
+        ForkedEnsemble ensemble = new ForkedEnsemble(true, ForkedEnsemble.THREE.withObserver(4)).begun();
+        assertThat(ensemble.site.reconfigure(3, one)).isTrue();
+        ensemble.stop(4);
+        ensemble.empty(1, 2, 3);
+        ensemble.site.configure(3, one);
+        ensemble.serve(3);
+        ensemble.write(3, 2);
+
+        ensemble.assertServe(Set.of(2), 3, 4);
+
+        assertThat(ensemble.keptOn(4)).contains(1);
+    }
+
+    @Test
+    void theServerWithAllWritesIsAdvisedAsTheSurvivor() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ensemble.stop(3);
+        ensemble.assertServe(Set.of(1), 1, 2);
+        ensemble.stop(1, 2);
+        ensemble.runAlone(3, 2);
+
+        ensemble.assertWait(2, 3);
+
+        assertThat(ensemble.site.log()).contains("cause=ABSENT_VOTERS, servers=[1], survivor=3");
+    }
+
+    /// All servers have stopped, and server 3 has then been made the only voter by hand.
+    private static ForkedEnsemble withServingSurvivor() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();
+        ensemble.stop(1, 2, 3);
+        ensemble.site.configure(3, Members.STANDALONE.withVoter(3));
+        ensemble.serve(3);
+        ensemble.write(3, 2);
+        return ensemble;
+    }
+
+    @Test
+    void aServerThatIsConfiguredAnewJoinsASurvivorWithAllItsTxns() {
+        ForkedEnsemble ensemble = withServingSurvivor();
+        Members two = new Members(List.of(2, 3), List.of());
+        ensemble.site.configure(2, two);
+
+        ensemble.assertServe(Set.of(1, 2), 2);
+
+        assertThat(ensemble.site.reconfigure(3, two)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void returningServersElectNoSecondLeaderBesideSuchASurvivor(boolean keepsSurvivor) {
+        ForkedEnsemble ensemble = withServingSurvivor();
+
+        ensemble.assertWait(1);
+        ensemble.assertWait(1, 2);
+
+        assertThat(ensemble.site.log()).contains("1  ImpasseChanged[impasse=Impasse[cause=SERVES_ALONE");
+        if (keepsSurvivor) {
+            for (int server : List.of(1, 2)) {
+                ensemble.empty(server);
+                ensemble.assertServe(Set.of(1, 2), server);
+            }
+            assertThat(ensemble.site.reconfigure(3, ForkedEnsemble.THREE)).isTrue();
+        } else {
+            ensemble.site.scenario().faults().freeze(3, 600_000);
+            ensemble.site.scenario().pass(5);
+            ensemble.assertServe(Set.of(1), 1, 2);
+        }
+    }
+
+    @Test
+    void serversThatAreConfiguredAnewKeepWritesThatTheOnlyVoterLacks() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();
+        ensemble.stop(1);
+        ensemble.write(3, 2);
+        ensemble.stop(2, 3);
+        ensemble.site.configure(1, Members.STANDALONE.withVoter(1));
+        ensemble.serve(1);
+        ensemble.write(1, 3);
+        for (int server : List.of(2, 3)) {
+            ensemble.site.removeQuoratesFiles(server);
+            ensemble.site.configure(server, ForkedEnsemble.THREE);
+        }
+
+        ensemble.assertWait(2);
+        ensemble.assertServe(Set.of(1, 2), 2, 3);
+    }
+
+    @Test
     void aDamagedForkReportsItsWrites() {
         ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
         ensemble.runAlone(1, 2);

@@ -3,10 +3,12 @@ package io.quorate.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Zxid;
+import io.quorate.runtime.survivor.RestoredDirectory;
 import io.quorate.simulation.operator.Members;
 import io.quorate.simulation.operator.Site.Advice;
 import io.quorate.simulation.operator.Software;
 import io.quorate.storage.directory.DataDirectory;
+import io.quorate.tree.Tree;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntConsumer;
@@ -300,6 +302,115 @@ final class RestoreAndRecoverScenarioTest {
 
         ensemble.assertServe(Set.of(), 4);
         assertThat(ensemble.reportsLostWrites(4)).isTrue();
+    }
+
+    @Test
+    void votersNameTheServersThatARecoveredObserverKeepsFromThem() {
+        Members members = ForkedEnsemble.THREE.withObserver(4);
+        ForkedEnsemble ensemble = new ForkedEnsemble(true, members).begun();
+        ensemble.empty(2, 3);
+        ensemble.site.configure(3, members);
+        ensemble.stop(1);
+        ensemble.recover(4, false);
+        ensemble.serve(3, 4);
+        ensemble.write(4, 2);
+        ensemble.runAlone(2);
+
+        ensemble.assertWait(1, 2);
+        assertThat(ensemble.site.adviceOf(1)).as(ensemble.site::log).isEqualTo(new Advice.GiveUpOneSide(List.of(3, 4)));
+
+        ensemble.empty(3, 4);
+        List.of(3, 4).forEach(server -> ensemble.site.configure(server, members));
+        ensemble.assertServe(Set.of(1), 1, 2, 3, 4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aForgottenObserverDoesNotStopVotersThatBeganAfreshAfterARecovery(boolean reconfigurable) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable, ForkedEnsemble.THREE.withObserver(4)).begun();
+        ensemble.stop(2, 3, 4);
+        ensemble.recover(1, true);
+        ensemble.serve(1, 4, 2);
+        ensemble.stop(4);
+        ensemble.empty(1, 2, 3);
+        ensemble.serve(1, 2, 3);
+        ensemble.write(1, 2);
+
+        ensemble.assertServe(Set.of(2), 1, 2, 3, 4);
+
+        assertThat(ensemble.keptOn(4)).contains(1);
+    }
+
+    @Test
+    void restoredVotersReportOneThatStillHasTheMembersOfItsRecovery() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        IntConsumer backup = backUpAndWrite(ensemble);
+        ensemble.stop(2, 3);
+        ensemble.recover(1, false);
+        ensemble.fill(backup, 1, 2, 3);
+        ensemble.serve(2, 3);
+        ensemble.serve(1);
+
+        ensemble.write(1, 3);
+
+        assertThat(ensemble.site.adviceOf(3)).isEqualTo(new Advice.GiveUpOneSide(List.of(1)));
+    }
+
+    @Test
+    void aRecoveryWithWritesStaysTheAdvisedSurvivor() {
+        ForkedEnsemble ensemble = withLostMajority(false);
+        ensemble.serve(2, 3);
+        ensemble.stop(2, 3);
+        ensemble.recover(1, false);
+        ensemble.serve(1);
+        ensemble.write(1, 3);
+        ensemble.stop(1);
+        ensemble.site.configure(1, ForkedEnsemble.THREE);
+
+        ensemble.assertWait(1, 2);
+
+        assertThat(ensemble.site.log())
+                .contains("servers=[3], survivor=1, last=0x100000003")
+                .doesNotContain("survivor=2");
+        ensemble.recover(1, true);
+        ensemble.assertServe(Set.of(1, 3), 1, 2);
+    }
+
+    @Test
+    void aRestoreWithTheWeightsOfARecoveryDoesNotOverruleTheOtherRestores() {
+        ForkedEnsemble ensemble = withLostMajority(true);
+        Tree tree = ensemble.site.files(3).loadAsZooKeeper().tree().withZxid(Zxid.of(101_000, 1));
+        ensemble.recover(1, false);
+        ensemble.fill(
+                server -> RestoredDirectory.write(
+                        ensemble.site.scenario().machine(server).disk(), DirectoryState.DATA, tree),
+                1,
+                2,
+                3);
+        ensemble.serve(2, 3);
+        ensemble.write(3, 3);
+        ensemble.stop(2, 3);
+        ensemble.serve(1);
+
+        ensemble.assertServe(Set.of(1, 2, 3), 2, 3);
+    }
+
+    @Test
+    void anEmptyServerForgetsARecoveryThatARestoreHasReplaced() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        IntConsumer backup = backUpAndWrite(ensemble);
+        ensemble.stop(2, 3);
+        ensemble.recover(1, true);
+        ensemble.serve(1, 2);
+        ensemble.assertServe(Set.of(1, 2), 3);
+        ensemble.empty(2, 3);
+        ensemble.assertWait(1, 2);
+        ensemble.site.setCutOff(2, true);
+        ensemble.fill(backup, 1, 3);
+        ensemble.serve(1, 3);
+        ensemble.site.setCutOff(2, false);
+
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
     }
 
     @Test

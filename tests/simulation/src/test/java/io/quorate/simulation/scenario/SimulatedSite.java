@@ -278,7 +278,7 @@ final class SimulatedSite implements Site {
                 new Advice.Recover(List.of((int) impasse.survivor().value()));
             case FORKED -> new Advice.GiveUpOneSide(servers);
             // The operator starts all voters, and ends each recovery, before asking.
-            case ABSENT_VOTERS, RECOVERED_ALONE, WRONG_TREE -> null;
+            case ABSENT_VOTERS, RECOVERED_ALONE, SERVES_ALONE, WRONG_TREE -> null;
         };
     }
 

@@ -177,7 +177,7 @@ final class WholeLifeCase {
             case FORKED ->
                 impasse.servers().stream().map(this::stateOf).allMatch(DirectoryState.STANDALONE::equals)
                         && histories().size() > 1;
-            case NO_HISTORY, RECOVERED_ALONE, WRONG_TREE -> false;
+            case NO_HISTORY, RECOVERED_ALONE, SERVES_ALONE, WRONG_TREE -> false;
         };
         assertThat(isJustified).as("%s is justified", impasse).isTrue();
         if (impasse.cause() == Impasse.Cause.FORKED) {

@@ -170,6 +170,19 @@ public final class OwnFork {
         return new SplittableRandom(settings.seed() + clock.wallMillis()).nextLong();
     }
 
+    /// Whether this server has writes of its own, and has left its fork only by adopting an epoch without txns.
+    public boolean hasJustEnded() {
+        return record.open()
+                && record.written()
+                && history.currentEpoch() > record.lastEpoch()
+                && history.lastLogged().epoch() <= record.lastEpoch();
+    }
+
+    /// Counts the current epoch as one that this server has begun alone.
+    public void reopen() {
+        set(record.continuedIn(history.currentEpoch()));
+    }
+
     public void beforeProposing(Txn txn) {
         if (!record.written() && isOpen() && LastWrite.isWrite(txn)) {
             set(record.withWritten(true));

@@ -78,6 +78,25 @@ public final class Joining {
         this.publish = publish;
     }
 
+    /// A fork that leads ends before its followers have its writes. If it has failed in between, and the other voters
+    /// have gone on without these writes, it is a fork again.
+    public void reopenForkIfLost(PeerMessage.LeaderInfo info) {
+        Fork theirs = info.fork();
+        ServerId leader = election.leader();
+        long lastEpoch = fork.current().lastEpoch();
+        if (fork.hasJustEnded()
+                && !right.isRejoining()
+                && leader != null
+                && theirs != null
+                && (theirs.kind() == Fork.Kind.ALONE || theirs.firstEpoch() <= lastEpoch)
+                && marks.epochs().stream().allMatch(start -> start.epoch() <= lastEpoch)
+                && history.lastWrite().epoch() >= fork.current().firstEpoch()
+                && marks.isMissingOn(leader, history.lastWrite())) {
+            fork.reopen();
+            publish.run();
+        }
+    }
+
     /// Whether this server would lose its own writes to that leader.
     public boolean refuses(PeerMessage.LeaderInfo leader) {
         return forks.guardsWrites() && !hasOwnFork(leader);

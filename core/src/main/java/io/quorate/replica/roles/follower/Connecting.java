@@ -52,6 +52,7 @@ public final class Connecting extends FollowerPhase {
             return super.onPacket(message);
         }
         long epoch = info.newEpoch();
+        context.standing().joining().reopenForkIfLost(info);
         if (info.longCounters()) {
             failForLongCounters();
         } else if (context.standing().joining().refuses(info)) {

@@ -2,6 +2,8 @@ package io.quorate.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.simulation.operator.Site.Advice;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -85,6 +87,28 @@ final class InterruptedForkScenarioTest {
                 Set.of(1, 2),
                 1,
                 2);
+    }
+
+    @Test
+    void aForkThatFailsAsLeaderDoesNotGiveUpItsWrites() {
+        boolean isReached = true;
+        int waits = 0;
+        for (int operation = 1; isReached; operation += STRIDE) {
+            ForkedEnsemble ensemble = new ForkedEnsemble(operation % 2 == 0).begun();
+            ensemble.stop(2, 3);
+            ensemble.runAlone(1, 2);
+            ensemble.start(2);
+            isReached = ensemble.site.startAndCutPowerIn(1, operation);
+            ensemble.serve(2, 3);
+            if (!Set.of(1, 2).equals(ensemble.site.read(2))) {
+                waits++;
+                ensemble.assertWait(1);
+                assertThat(ensemble.site.adviceOf(1)).isEqualTo(new Advice.GiveUpOneSide(List.of(1)));
+                ensemble.empty(2, 3);
+            }
+            ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
+        }
+        assertThat(waits).isPositive();
     }
 
     @ParameterizedTest

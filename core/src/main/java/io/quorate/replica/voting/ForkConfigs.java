@@ -20,8 +20,10 @@ import java.util.function.Supplier;
 /// Keeps the configurations of a fork from spreading. Their versions have the fork's epochs, so they would replace
 /// the ensemble's configuration.
 public final class ForkConfigs {
+    private final ServerId self;
     private final OwnFork fork;
     private final ForkElection forks;
+    private final ForkPeers peers;
     private final History history;
     private final Membership membership;
     private final PeerReports reports;
@@ -33,15 +35,19 @@ public final class ForkConfigs {
 
     /// @param hasYieldedTo whether this server has given up its history for the one in that report
     ForkConfigs(
+            ServerId self,
             OwnFork fork,
             ForkElection forks,
+            ForkPeers peers,
             History history,
             Membership membership,
             PeerReports reports,
             Supplier<Zxid> committed,
             Predicate<PeerReport> hasYieldedTo) {
+        this.self = self;
         this.fork = fork;
         this.forks = forks;
+        this.peers = peers;
         this.history = history;
         this.membership = membership;
         this.reports = reports;
@@ -134,7 +140,7 @@ public final class ForkConfigs {
         long version = membership.config().version();
         if (isOrphaned() && refutesWeights(from, notification)) {
             onLeadersConfig(notification.config());
-        } else if (isSkippedBy(from, notification)) {
+        } else if (isSkippedBy(from, notification) || isLeftOver(from, notification)) {
             membership.forgetVersion();
         }
         refutedVersion = membership.config().version() < version ? version : refutedVersion;
@@ -154,6 +160,22 @@ public final class ForkConfigs {
         }
         EnsembleConfig theirs = membership.tryParse(leaders.config());
         return theirs != null && theirs.version() > 1 && theirs.version() < version.value();
+    }
+
+    /// Whether this server has a version without its txn, and a quorum of these very members follows a leader with a
+    /// lower version. The configuration files have then outlasted their data.
+    private boolean isLeftOver(ServerId from, ElectionNotification leaders) {
+        EnsembleConfig own = membership.config();
+        if (leaders.state() != ServerState.LEADING
+                || new Zxid(own.version()).isAtMost(history.lastLogged())
+                || !own.isQuorum(peers.sideOf(from))) {
+            return false;
+        }
+        EnsembleConfig theirs = membership.tryParse(leaders.config());
+        return theirs != null
+                && theirs.version() > 1
+                && theirs.version() < own.version()
+                && theirs.members().containsKey(self);
     }
 
     /// The members with which a fork has begun an epoch are no change of the ensemble's members.

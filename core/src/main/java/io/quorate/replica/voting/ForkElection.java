@@ -158,13 +158,8 @@ public final class ForkElection {
 
     private boolean hasRivalQuorum(ForkRules rules) {
         return peers.voters(peer -> peer.state() == ServerState.LEADING && !rules.isSharedBy(peer.answer())).stream()
-                .map(leader -> peers.voters(peer ->
-                        peer.state() != ServerState.LOOKING && peer.leader().equals(leader.voter())))
-                .anyMatch(side -> oracle.applies()
-                        || membership
-                                .configurations()
-                                .isQuorumOfEither(
-                                        side.stream().map(Answer::voter).toList()));
+                .anyMatch(leader ->
+                        oracle.applies() || membership.configurations().isQuorumOfEither(peers.sideOf(leader.voter())));
     }
 
     private @Nullable VotingState limitOfFork(ForkRules rules) {

@@ -144,6 +144,15 @@ final class ForkPeers {
                 != member.fork().name();
     }
 
+    /// `leader` if it leads, and the voters that follow it.
+    List<ServerId> sideOf(ServerId leader) {
+        return voters(peer ->
+                        peer.state() != ServerState.LOOKING && peer.leader().equals(leader))
+                .stream()
+                .map(Answer::voter)
+                .toList();
+    }
+
     List<Answer> members(Predicate<Peer> filter) {
         List<Answer> answers = new ArrayList<>();
         for (Peer peer : peers.values()) {

@@ -90,7 +90,8 @@ public final class Standing {
 
         ForkPeers peers = new ForkPeers(self, fork, lineage, membership, clock);
         forks = new ForkElection(self, recovered, fork, right, lineage, history, membership, reports, peers, oracle);
-        configs = new ForkConfigs(fork, forks, history, membership, reports, marks::committed, this::hasYieldedTo);
+        configs = new ForkConfigs(
+                self, fork, forks, peers, history, membership, reports, marks::committed, this::hasYieldedTo);
         configs.onRecovered(recovered.tree());
         announcer = new MarkAnnouncer(settings, marks, election, clock, outbox, this::updateSupportAndReport);
         rollbacks = new Rollbacks(settings, marks, history, election, clock, outbox, announcer);

@@ -54,6 +54,19 @@ final class KeptConfigurationScenarioTest {
         assertReconfigTakesEffect(3, Set.of(1));
     }
 
+    @Test
+    void aServerWithItsOldVersionJoinsVotersThatWereConfiguredAnew() {
+        raiseVersionInLaterEpoch();
+        ensemble.empty(1, 2, 3);
+        List.of(2, 3).forEach(server -> site.configure(server, THREE));
+        ensemble.serve(2, 3);
+        ensemble.write(3, 2);
+
+        ensemble.assertServe(Set.of(2), 1);
+
+        assertReconfigTakesEffect(3, Set.of(2));
+    }
+
     /// Two empty servers may have begun by mistake, and must not outrank the third by their epoch.
     @Test
     void onlyAValidReconfigRaisesTheEpoch() {

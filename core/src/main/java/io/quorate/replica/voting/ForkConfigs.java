@@ -87,6 +87,7 @@ public final class ForkConfigs {
         return history.currentEpoch() == 0
                 || config == null
                 || !isMadeBy(theirs, config)
+                || membership.config().isQuorum(List.of(from))
                 || hasMissed(theirs, config)
                 || (theirs.kind() != Fork.Kind.RECOVERY && forks.isNewTo(from, notification.report()));
     }

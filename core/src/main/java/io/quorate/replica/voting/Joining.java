@@ -125,12 +125,12 @@ public final class Joining {
         return leader.newEpoch() < reports.recoveredEpoch() && !isReplaced && !hasOnlyHeardOfRecovery(leader);
     }
 
-    /// Whether this server is empty, and the voters have been replaced since they told it of a recovery. The leader
-    /// has read that report, and would otherwise have stopped.
+    /// Whether this server has no part in a recovery, and the voters have been replaced since they told it of that.
+    /// The leader has read that report, and would otherwise have stopped.
     private boolean hasOnlyHeardOfRecovery(PeerMessage.LeaderInfo leader) {
         return leader.fork() != null
                 && knowsItsLeader()
-                && history.currentEpoch() == 0
+                && history.currentEpoch() < reports.recoveredEpoch()
                 && leader.newEpoch() < reports.recoveredEpoch();
     }
 

@@ -375,6 +375,7 @@ public final class Election {
     private void answerSupporter(ServerId from, ElectionNotification notification) {
         HistorySummary theirs = notification.report().history();
         if ((notification.report().recoveredEpoch() > 0 || (theirs != null && !theirs.votes()))
+                && notification.vote().leader().equals(NO_CANDIDATE)
                 && notification.state() == ServerState.LOOKING
                 && proposal.leader().equals(self)
                 && mayVote()) {

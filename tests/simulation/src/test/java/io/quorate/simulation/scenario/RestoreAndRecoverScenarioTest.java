@@ -414,6 +414,27 @@ final class RestoreAndRecoverScenarioTest {
     }
 
     @Test
+    void aLostServerForgetsARecoveryThatAFreshStartHasReplaced() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ensemble.stop(2, 3);
+        ensemble.recover(1, true);
+        ensemble.assertServe(Set.of(1), 1, 2);
+        ensemble.start(3);
+        while (!ensemble.site.log().contains("3  Warning")) {
+            ensemble.site.scenario().passMillis(1);
+        }
+        ensemble.site.setCutOff(3, true);
+        ensemble.empty(1, 2);
+        ensemble.serve(1, 2);
+        ensemble.write(2, 2);
+        ensemble.site.setCutOff(3, false);
+
+        ensemble.assertServe(Set.of(2), 1, 2, 3);
+
+        assertThat(ensemble.keptOn(3)).contains(1);
+    }
+
+    @Test
     void aWaitingObserverSoonNoticesThatTheVotersHaveALeader() {
         ForkedEnsemble ensemble = new ForkedEnsemble(false, ForkedEnsemble.THREE.withObserver(4)).begun();
         ensemble.stop(2, 3);

@@ -92,6 +92,13 @@ public final class OwnFork {
         }
     }
 
+    /// The files are of another ensemble, so their epochs prove as little here as those of a fork.
+    ///
+    /// @param identity equal for all servers of that ensemble
+    public void onFoundForeign(long identity) {
+        set(Fork.begin(Fork.Kind.ALONE, history.currentEpoch(), identity).withWritten(true));
+    }
+
     public Fork current() {
         return record.at(history.currentEpoch());
     }

@@ -128,6 +128,21 @@ record Abstentions(
                 && lineage.isServedByQuorum(
                         other -> other.isForeignTo(own) && (membership.isObserver() || !other.yieldsTo(own)))) {
             right.supersede("The ensemble has another history than this server's data directory");
+        } else if (election.isSearching() && !fork.isOpen() && isAheadOfAnotherEnsemble(own, theirs)) {
+            fork.onFoundForeign(own.origin().oldestMillis());
         }
+    }
+
+    /// Whether this server's epoch is of another ensemble, although no history id shows that. A quorum serves
+    /// other znodes, and has never accepted this epoch.
+    private boolean isAheadOfAnotherEnsemble(HistorySummary own, HistorySummary theirs) {
+        long oldestMillis = theirs.origin().oldestMillis();
+        return own.written()
+                && theirs.written()
+                && !theirs.provisional()
+                && (own.origin().historyId() == 0 || theirs.origin().historyId() == 0)
+                && oldestMillis != Long.MAX_VALUE
+                && oldestMillis != own.origin().oldestMillis()
+                && lineage.isServedByQuorum(other -> Math.max(other.epoch(), other.knownEpoch()) < own.epoch());
     }
 }

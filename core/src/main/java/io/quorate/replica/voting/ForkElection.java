@@ -173,6 +173,7 @@ public final class ForkElection {
         }
         if (isOutvoted && !(own.isOpenRecovery() && !hidesRecovery())) {
             giveUpRecovery();
+            giveUpBase(rules);
             return new Abstaining(Rejoin.NONE);
         }
         // The oracle decides whether this server may lead without the other voter.
@@ -205,6 +206,18 @@ public final class ForkElection {
         return votesAsBase
                 ? new Supporting(Rejoin.NONE, own.baseEpoch(), own.baseZxid(), List.of())
                 : new Abstaining(Rejoin.NONE);
+    }
+
+    /// The ensemble has served without this fork's writes. An idle ensemble stays at the fork's base, and would
+    /// elect the fork in its next election.
+    private void giveUpBase(ForkRules rules) {
+        if (guardsWrites()
+                && !rules.hasEmptyBase()
+                && !peers.voters(peer -> peer.state() == ServerState.LEADING
+                                && peer.answer().history().written())
+                        .isEmpty()) {
+            fork.set(fork.current().withoutBase());
+        }
     }
 
     /// Whether the fork's epoch can overrule no server that does not have to obey it.

@@ -174,6 +174,51 @@ final class LoneServerScenarioTest {
         ensemble.assertServe(Set.of(1, keepsEnsemble ? 3 : 2), 1, 2, 3);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aWaitingServerDoesNotWinTheNextElectionOfAnIdleEnsemble(boolean restarts) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ensemble.runAlone(1, 2);
+        ensemble.assertWait(1);
+
+        ensemble.stop(restarts ? new int[] {1, 3} : new int[] {3});
+
+        ensemble.assertWait(1, 2);
+        ensemble.assertServe(Set.of(1), 2, 3);
+        ensemble.empty(2, 3);
+        ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
+    }
+
+    /// Neither history has an id, as after a migration from ZooKeeper.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSpareMachineWithTheDataOfAnotherEnsembleWaits(boolean keepsEnsemble) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        for (int i = 0; i < 5; i++) {
+            ensemble.stop(1, 2, 3);
+            ensemble.serve(1, 2, 3);
+        }
+        ensemble.write(3, 2);
+        ensemble.stop(1);
+        ensemble.site.removeQuoratesFiles(1);
+        ensemble.empty(2, 3);
+        ensemble.serve(2, 3);
+        ensemble.write(3, 3);
+        ensemble.stop(2, 3);
+        List.of(2, 3).forEach(ensemble.site::removeQuoratesFiles);
+        ensemble.serve(2, 3);
+
+        ensemble.assertWait(1);
+
+        assertThat(ensemble.epoch(3)).isEqualTo(2);
+        assertThat(ensemble.site.adviceOf(1)).isEqualTo(new Advice.GiveUpOneSide(List.of(1)));
+        ensemble.stop(1, 3);
+        ensemble.start(1);
+        ensemble.assertServe(Set.of(3), 2, 3);
+        ensemble.empty(keepsEnsemble ? new int[] {1} : new int[] {2, 3});
+        ensemble.assertServe(keepsEnsemble ? Set.of(3) : Set.of(1, 2), 1, 2, 3);
+    }
+
     @Test
     void aStandaloneDirectoryOfAnEarlierReleaseIsAForkWithAnEmptyBase() {
         ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();

@@ -13,6 +13,7 @@
 hidden byte notOverruled = true;  /* a leader has each write of a quorum that the operator has not given up */
 hidden byte notStopped = true;    /* only a recovered voter that has served or was elected stops an intact voter */
 hidden byte notErased = true;     /* a learner keeps its files if they have a write that its leader lacks */
+hidden byte notSetAside = true;   /* after one action, only a recovery replaces a write that a server made alone */
 hidden byte notMixed = true;      /* no DIFF joins two histories that have different writes under one zxid */
 hidden byte resumable = true;     /* after a crash during synchronization, the same two voters can elect a leader */
 
@@ -27,7 +28,8 @@ mtype = {
   PLAIN_MARKER,     /* resumable: an intact elector saves a marker, and abstains after a crash */
   GROWN,            /* goal: a quorum continues a history with a write that one server made alone */
   DISCARDED,        /* goal: a restored server joins a quorum that serves */
-  ENDED_EARLY,      /* goal: a fork ends before its elector has its write, and later sets that write aside */
+  STAYS_ENDED,      /* notSetAside: a fork that has ended before its elector had its write joins any leader */
+  BASE_STAYS,       /* notOverruled: a fork keeps its base while it waits, and wins the next election */
   SURVIVED,         /* goal: a server keeps its files with a write that the recovered voter lacks */
 
   /* search ACTIONS=2 */
@@ -63,6 +65,7 @@ byte lastEpoch[3];     /* the last epoch that was begun alone under that name */
 byte fork[3];          /* 0 if there is none, or it has ended */
 byte base[3];
 bool written[3];
+bool hasJustEnded[3];  /* its fork had writes, and no later epoch is established */
 byte marker[3];        /* the lowest rank for which a rejoining server votes; 0 without a marker */
 
 /* In memory. */
@@ -84,6 +87,7 @@ byte actions, elections, writes;
 byte zxid[WRITES];
 byte recovery;         /* the name of the only recovery */
 byte committed;        /* the writes of quorums that must stay */
+byte passedOver;       /* a bit for each fork with writes that has seen a quorum serve without them */
 byte loneWrites;       /* for GROWN only */
 bool isIntended;       /* the operator has restored a majority, or a recovery has taken effect */
 byte restored;         /* a bit for each restored server that has not yet joined a leader */
@@ -131,6 +135,7 @@ inline stop() {
 
 inline beginEpochAlone(kind, forkName, epoch) {
   actions++;
+  hasJustEnded[me] = false;
   name[me] = forkName;
   fork[me] = kind;
   accepted[me] = epoch;
@@ -143,6 +148,8 @@ inline beginEpochAlone(kind, forkName, epoch) {
 inline erase() {
   closeFork(me);
   tree[me] = 0;
+  hasJustEnded[me] = false;
+  passedOver = passedOver & ~(1 << me);
   restored = restored & ~(1 << me);
   committed = committed & (wholeTree(next) | wholeTree(previous))
 }
@@ -233,17 +240,26 @@ inline lead(voter) {
   :: else
   fi;
   require(notOverruled, isIntended || (committed & ~tree[me]) == 0);
+  require(notOverruled, !(passedOver & 1 << me) || isIntended || recovery || !votesByBase(voter) || called[voter]);
   reach(SEEDED, fork[me] && called[me] && position[voter] == 0 && !recovery);
   elections++;
   accepted[me] = max(accepted[me], accepted[voter]) + 1;
   accepted[voter] = accepted[me];
   position[me] = accepted[me] * EPOCH;
+  hasJustEnded[me] = hasJustEnded[me] || written[me];
+  passedOver = passedOver & ~(1 << me);
   closeFork(me);
   called[me] = 0;
   leader[me] = me;
   leader[voter] = me;
   step[voter] = ADMITTED;
   isElector[voter] = true
+}
+
+/* An idle quorum stays at the fork's base. */
+inline giveUpBase() {
+  passedOver = passedOver | 1 << me;
+  base[me] = (planted(BASE_STAYS) -> base[me] : 0)
 }
 
 #define reportsRecovery(x) (recovery && name[x] == recovery && !marker[x] && \
@@ -284,8 +300,21 @@ inline install() {
   fi
 }
 
+#define mustReopen (hasJustEnded[me] && lostWrites && !marker[me] && !planted(STAYS_ENDED) && \
+    name[peer] != RESTORE_NAME && !(recovery && name[peer] == recovery))
+
+inline reopen() {
+  hasJustEnded[me] = false;
+  fork[me] = ALONE;
+  written[me] = true;
+  lastEpoch[me] = epochOf(me);
+  stop()
+}
+
 inline finish() {
   closeFork(me);
+  hasJustEnded[me] = false;
+  hasJustEnded[peer] = false;
   tree[me] = tree[peer];
   lastEpoch[me] = (name[me] == name[peer] -> lastEpoch[peer] : lastEpoch[me]);
   position[me] = position[peer];
@@ -315,6 +344,7 @@ inline acceptEpoch() {
 inline synchronize() {
   peer = leader[me];
   if
+  :: step[me] == ADMITTED && mustReopen -> reopen()
   :: step[me] == ADMITTED && !marker[me] && (name[me] == name[peer] && !leavesFork || planted(EQUAL_ZXIDS)) ->
      require(notMixed, !(zxid[0] == zxid[1] && lostWrites && tree[peer] & ~tree[me]));
      require(notErased, !lostWrites);
@@ -338,7 +368,7 @@ inline synchronize() {
      closeFork(me);
      step[me] = RECEIVING
   :: step[me] == RECEIVING ->
-     reach(ENDED_EARLY, !recovery && lostWrites);
+     require(notSetAside, ACTIONS > 1 || recovery || !lostWrites);
      reach(SURVIVED, recovery && name[peer] == recovery && lostWrites);
      reach(RESTORED, name[peer] == RESTORE_NAME && !isElector[me] && lostWrites);
      install();
@@ -373,6 +403,7 @@ inline crash() {
 #define mayObey(x)  (reportsRecovery(x) && !marker[me] && !written[me] && epochOf(me) < RECOVERY_EPOCH)
 #define seesElector ((planted(NO_SECOND_CHECK) || planted(EARLY_RECOVERY)) && fork[me] && isLooking(next) && \
     elects(next, me))
+#define seesRival(x) (fork[me] == ALONE && written[me] && isLooking(me) && follows(third(x), x) && tree[me] & ~tree[x])
 #define needsRollCall (isLooking(0) && isLooking(1) && isLooking(2) && !called[me] && (marker[me] || fork[me]) && \
     votesByBase(0) + votesByBase(1) + votesByBase(2) < 2)
 
@@ -394,6 +425,7 @@ active [3] proctype server() provided (step[0] + step[1] + step[2] == SYNCHRONIZ
      }
   :: d_step { mayCommit(next) -> commit(next) }
   :: d_step { mayCommit(previous) -> commit(previous) }
+  :: d_step { seesRival(next) || seesRival(previous) -> giveUpBase() }
   :: d_step { seesElector -> sawElector[me] = true }
   :: d_step { needsRollCall -> rollCall(); skip }
   :: d_step { mayLead(next) -> lead(next) }

@@ -89,6 +89,8 @@ public final class StatusCommand extends Subcommand {
         boolean decided = replies.stream().anyMatch(RunningServer::ordersWrites);
         if (!decided && !json) {
             printAdvice(replies, probe);
+        } else if (!json) {
+            printAdvice(replies.stream().filter(RunningServer::isLooking).toList(), ConditionKind.REJOINING, probe);
         }
         return decided && (!all || areSynchronized(addresses, probe, replies)) ? 0 : 1;
     }
@@ -102,10 +104,14 @@ public final class StatusCommand extends Subcommand {
         if (replies.stream().anyMatch(server -> server.is("follower") || server.is("observer"))) {
             warn("The leader is not among the servers that replied. Check that --server names all servers.");
         }
+        printAdvice(replies, ConditionKind.NOT_SERVING, probe);
+    }
+
+    private void printAdvice(List<RunningServer> replies, ConditionKind kind, Probe probe) {
         ConditionQuery conditions = new ConditionQuery();
         replies.stream()
                 .flatMap(server -> ConditionQuery.of(conditions.ask(server, probe)).stream())
-                .filter(condition -> condition.is(ConditionKind.NOT_SERVING))
+                .filter(condition -> condition.is(kind))
                 .map(condition -> PrintableText.of(condition.advice().toString()))
                 .distinct()
                 .forEach(this::warn);

@@ -9,8 +9,8 @@ import io.quorate.storage.directory.RejoinMarker;
 import io.quorate.tree.NewestChange;
 import io.quorate.tree.Tree;
 
-/// Removes the records of a server that has only been tried out, if other files were then copied over its own.
-/// The records that the copy has not replaced would make the copy look like another history.
+/// Removes the records of a server that has only been tried out, if ZooKeeper has then used its directory, or other
+/// files were copied over its own. The records would make that data look like another history.
 final class StaleRecords {
     private StaleRecords() {}
 
@@ -28,7 +28,12 @@ final class StaleRecords {
         Roster roster = rosterFile.read();
         long epoch = directory.epochs().current();
         long oldestMillis = Lineage.originOf(0, tree).oldestMillis();
-        boolean isRosterStale = roster.enrolledVoters().isEmpty() && oldestMillis < roster.historyId();
+        // Earlier releases record their epochs, and ZooKeeper does not.
+        boolean isUsedByZooKeeper = epoch > fork.lastEpoch()
+                && oldestMillis != Long.MAX_VALUE
+                && directory.progress().read().epochs().stream().allMatch(start -> start.epoch() <= fork.lastEpoch());
+        boolean isRosterStale =
+                roster.enrolledVoters().isEmpty() && (oldestMillis < roster.historyId() || isUsedByZooKeeper);
         // An epoch that this server has begun alone must stay a fork, unless the copy has reached it too.
         boolean isReached =
                 epoch > fork.lastEpoch() || NewestChange.ofDataIn(tree).epoch() >= epoch;

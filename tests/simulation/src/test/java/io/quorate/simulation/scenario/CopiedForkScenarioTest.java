@@ -9,6 +9,7 @@ import io.quorate.simulation.operator.Software;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.tree.Tree;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -339,5 +340,31 @@ final class CopiedForkScenarioTest {
         }
 
         ensemble.assertServe(Set.of(1), 1, 2, 3);
+    }
+
+    @Test
+    void zooKeeperMayHaveContinuedDirectoriesThatWereTriedOut() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        List<Map<Path, byte[]>> records = new ArrayList<>();
+        for (int server : List.of(1, 2, 3)) {
+            ensemble.site.configure(server, Members.STANDALONE);
+            ensemble.serve(server);
+            ensemble.site.scenario().pass(1);
+            ensemble.stop(server);
+            records.add(ensemble.site.files(server).contents());
+            ensemble.empty(server);
+            ensemble.site.configure(server, ForkedEnsemble.THREE);
+            ensemble.site.scenario().faults().jumpClock(server, 3_600_000);
+        }
+        ensemble.begunByZooKeeper().stop(1, 2, 3);
+        for (int server : List.of(1, 2, 3)) {
+            records.get(server - 1).putAll(ensemble.site.files(server).contents());
+            ensemble.site.files(server).replaceWith(records.get(server - 1));
+            ensemble.site.install(server, Software.QUORATE);
+        }
+
+        ensemble.assertServe(Set.of(1), 1, 2);
+        ensemble.assertServe(Set.of(1), 3);
+        assertThat(List.of(1, 2, 3)).noneMatch(ensemble::reportsLostWrites);
     }
 }

@@ -33,7 +33,7 @@ record Abstentions(
     /// a fork.
     void onReportOutsideFork(ServerId from, PeerReport theirs) {
         announcer.onReport(from, withoutMarks(theirs.progress()));
-        if (lineage.isAboutOwnHistory(theirs, true) && !isReplacedRecovery(from, theirs)) {
+        if (lineage.isAboutOwnHistory(theirs, true) && !ignoresRecovery(from, theirs)) {
             reports.onRoster(from, theirs);
             abstainByRoster(from);
         }
@@ -41,7 +41,7 @@ record Abstentions(
 
     void onReportOfMember(ServerId from, PeerReport theirs, @Nullable HistorySummary theirHistory) {
         boolean isForeign = lineage.isForeign(theirHistory);
-        if (lineage.isAboutOwnHistory(theirs, isForeign) && !isReplacedRecovery(from, theirs)) {
+        if (lineage.isAboutOwnHistory(theirs, isForeign) && !ignoresRecovery(from, theirs)) {
             reports.onRoster(from, theirs);
         }
         abstainByRoster(from);
@@ -53,6 +53,30 @@ record Abstentions(
         if (theirHistory != null && right.state() instanceof Voting) {
             abstainIfOtherHistoryWins(from, theirs, theirHistory);
         }
+    }
+
+    private boolean ignoresRecovery(ServerId from, PeerReport theirs) {
+        return theirs.recoveredEpoch() > reports.recoveredEpoch()
+                        && (isFromBystander(from, theirs) || hasGivenUp(theirs.recoveredEpoch()))
+                || isReplacedRecovery(from, theirs);
+    }
+
+    /// Whether the sender has merely run during a recovery, which the operator may have abandoned since. A
+    /// recovered voter that still serves reports its recovery itself.
+    private boolean isFromBystander(ServerId from, PeerReport theirs) {
+        HistorySummary theirHistory = theirs.history();
+        if (theirHistory == null || theirs.recoveredEpoch() <= history.currentEpoch()) {
+            return false;
+        }
+        boolean lacksIt = theirHistory.epoch() < theirs.recoveredEpoch();
+        return membership.configurations().isVoter(from)
+                ? lacksIt && announcer.isBroadcasting()
+                : (lacksIt || theirs.forkOrNone().open()) && lineage.summary().written();
+    }
+
+    private boolean hasGivenUp(long recoveredEpoch) {
+        Fork own = fork.current();
+        return own.open() && own.kind() == Fork.Kind.RECOVERY && !own.hasBase() && own.firstEpoch() == recoveredEpoch;
     }
 
     /// Whether a forgotten observer has a recovery that a restore or a fresh start of the voters has since
@@ -128,21 +152,28 @@ record Abstentions(
                 && lineage.isServedByQuorum(
                         other -> other.isForeignTo(own) && (membership.isObserver() || !other.yieldsTo(own)))) {
             right.supersede("The ensemble has another history than this server's data directory");
-        } else if (election.isSearching() && !fork.isOpen() && isAheadOfAnotherEnsemble(own, theirs)) {
-            fork.onFoundForeign(own.origin().oldestMillis());
+        } else if (election.isSearching() && !fork.isOpen() && isAheadOfAnotherEnsemble(own, theirReport, theirs)) {
+            fork.onFoundForeign(own.origin().oldestMillis() + own.epoch());
         }
     }
 
-    /// Whether this server's epoch is of another ensemble, although no history id shows that. A quorum serves
-    /// other znodes, and has never accepted this epoch.
-    private boolean isAheadOfAnotherEnsemble(HistorySummary own, HistorySummary theirs) {
+    /// Whether a quorum serves that has never accepted this server's epoch. Either its servers have gone back in
+    /// time, or the epoch is of another ensemble, such as a clone for staging.
+    private boolean isAheadOfAnotherEnsemble(HistorySummary own, PeerReport theirReport, HistorySummary theirs) {
         long oldestMillis = theirs.origin().oldestMillis();
-        return own.written()
+        boolean hasOtherZnodes =
+                (own.origin().historyId() == 0 || theirs.origin().historyId() == 0)
+                        && oldestMillis != Long.MAX_VALUE
+                        && oldestMillis != own.origin().oldestMillis();
+        boolean hasOtherFork = theirReport.fork() != null
+                && fork.current().firstEpoch() > theirs.epoch()
+                && fork.current().name() != theirReport.forkOrNone().name();
+        return membership.configurations().isVoter(self)
+                && own.written()
                 && theirs.written()
-                && !theirs.provisional()
-                && (own.origin().historyId() == 0 || theirs.origin().historyId() == 0)
-                && oldestMillis != Long.MAX_VALUE
-                && oldestMillis != own.origin().oldestMillis()
+                && !theirs.isForeignTo(own)
+                && reports.recoveredEpoch() <= theirs.epoch()
+                && (hasOtherZnodes || hasOtherFork || marks.isLastEpochOfOtherVoters())
                 && lineage.isServedByQuorum(other -> Math.max(other.epoch(), other.knownEpoch()) < own.epoch());
     }
 }

@@ -29,6 +29,7 @@ public final class ForkConfigs {
     private final PeerReports reports;
     private final Supplier<Zxid> committed;
     private final Predicate<PeerReport> hasYieldedTo;
+    private final long firstVersion;
 
     /// A version that a notification has shown to be void. Another server may still send it.
     private long refutedVersion;
@@ -53,6 +54,7 @@ public final class ForkConfigs {
         this.reports = reports;
         this.committed = committed;
         this.hasYieldedTo = hasYieldedTo;
+        firstVersion = membership.config().version();
     }
 
     /// Whether this server sends its configuration without a version.
@@ -141,7 +143,9 @@ public final class ForkConfigs {
         long version = membership.config().version();
         if (isOrphaned() && refutesWeights(from, notification)) {
             onLeadersConfig(notification.config());
-        } else if (isSkippedBy(from, notification) || isLeftOver(from, notification)) {
+        } else if (isSkippedBy(from, notification)
+                || isLeftOver(from, notification)
+                || isAbandonedBy(from, notification)) {
             membership.forgetVersion();
         }
         refutedVersion = membership.config().version() < version ? version : refutedVersion;
@@ -163,12 +167,19 @@ public final class ForkConfigs {
         return theirs != null && theirs.version() > 1 && theirs.version() < version.value();
     }
 
-    /// Whether this server has a version without its txn, and a quorum of these very members follows a leader with a
-    /// lower version. The configuration files have then outlasted their data.
+    /// Whether this server has started with a version whose txn it lacks, and a quorum of these very members follows a
+    /// leader with a lower version. The configuration files have then outlasted their data.
     private boolean isLeftOver(ServerId from, ElectionNotification leaders) {
         EnsembleConfig own = membership.config();
+        Zxid version = new Zxid(own.version());
+        // A leader that has the txn may merely not have activated it yet.
+        boolean isVoid = history.currentEpoch() == 0
+                || fork.isOpen()
+                || version.epoch() > leaders.vote().peerEpoch();
         if (leaders.state() != ServerState.LEADING
-                || new Zxid(own.version()).isAtMost(history.lastLogged())
+                || own.version() != firstVersion
+                || version.isAtMost(history.lastLogged())
+                || !isVoid
                 || !own.isQuorum(peers.sideOf(from))) {
             return false;
         }
@@ -177,6 +188,19 @@ public final class ForkConfigs {
                 && theirs.version() > 1
                 && theirs.version() < own.version()
                 && theirs.members().containsKey(self);
+    }
+
+    /// Whether this server has followed a recovered voter that has since joined another history.
+    private boolean isAbandonedBy(ServerId from, ElectionNotification notification) {
+        Fork own = fork.current();
+        return own.open()
+                && own.kind() == Fork.Kind.RECOVERY
+                && isMadeBy(own, membership.config())
+                && membership.config().isQuorum(List.of(from))
+                && notification.state() != ServerState.LOOKING
+                && notification.report().fork() != null
+                && notification.report().recoveredEpoch() < own.firstEpoch()
+                && refutesWeights(from, notification);
     }
 
     /// The members with which a fork has begun an epoch are no change of the ensemble's members.

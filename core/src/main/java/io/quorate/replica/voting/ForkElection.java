@@ -247,7 +247,8 @@ public final class ForkElection {
     /// A restore and an empty server must not win merely by meeting before an intact voter is up.
     private boolean countsOtherServers() {
         Fork own = fork.current();
-        return !isBaseRefuted && (own.kind() != Fork.Kind.RESTORE || own.written() || isInitialized);
+        boolean hasRunAlone = own.lastEpoch() > own.firstEpoch();
+        return !isBaseRefuted && (own.kind() != Fork.Kind.RESTORE || own.written() || hasRunAlone || isInitialized);
     }
 
     void onRollCall(Answer winner) {

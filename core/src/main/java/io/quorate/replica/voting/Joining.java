@@ -125,12 +125,13 @@ public final class Joining {
         return leader.newEpoch() < reports.recoveredEpoch() && !isReplaced && !hasOnlyHeardOfRecovery(leader);
     }
 
-    /// Whether this server has no part in a recovery, and the voters have been replaced since they told it of that.
-    /// The leader has read that report, and would otherwise have stopped.
+    /// Whether this server has no part in a recovery, which has since been abandoned or replaced.
+    /// The leader has read this server's report, and would otherwise have stopped.
     private boolean hasOnlyHeardOfRecovery(PeerMessage.LeaderInfo leader) {
         return leader.fork() != null
                 && knowsItsLeader()
                 && history.currentEpoch() < reports.recoveredEpoch()
+                && forks.recoveries().leader() == null
                 && leader.newEpoch() < reports.recoveredEpoch();
     }
 
@@ -200,6 +201,9 @@ public final class Joining {
         // A restore or a recovery gives up txns of the epochs that it has recorded.
         boolean wasReplaced =
                 hasOtherName && theirs.kind() != Fork.Kind.ALONE && history.currentEpoch() < theirs.firstEpoch();
+        if (wasReplaced) {
+            right.endLocalSessions();
+        }
         isUnproven = leavesFork
                 || (lineage.hasTxns() && (wasReplaced || (mayDiffer && !marks.isLastEpochKnownTo(election.leader()))));
     }

@@ -177,6 +177,16 @@ final class Marks {
                 && reportedEpochs.getOrDefault(member, List.of()).contains(epochs.getLast());
     }
 
+    /// Whether this server has a record of its current epoch, but knows no other voter that has been in it.
+    boolean isLastEpochOfOtherVoters() {
+        return !epochs.isEmpty()
+                && epochs.getLast().epoch() == history.currentEpoch()
+                && membership.configurations().voterIds().stream()
+                        .filter(voter -> !voter.equals(self))
+                        .allMatch(voter ->
+                                marks.getOrDefault(voter, Mark.NONE).zxid().epoch() < history.currentEpoch());
+    }
+
     /// Whether this server had come further than its files show. True only once for each mark.
     boolean takeProofOfRollback(Mark known) {
         long epoch = accounted.zxid().epoch();

@@ -104,10 +104,14 @@ final class VotingRight {
 
     void abstain(Transition transition, Rejoin reason, String cause) {
         transitionTo(new Abstaining(reason), transition);
-        // The clients of local sessions have seen the abandoned history.
-        localSessions.clear();
+        endLocalSessions();
         outbox.emit(new Effect.SaveRejoin(reason));
         outbox.warn(cause + ". It serves no clients and cannot lead until it has a leader's history");
+    }
+
+    /// Their clients have seen a history that this server abandons.
+    void endLocalSessions() {
+        localSessions.clear();
     }
 
     /// Gives up an intact history for another one. Damaged files are set aside anyway.

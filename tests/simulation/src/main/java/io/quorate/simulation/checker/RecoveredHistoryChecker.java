@@ -3,6 +3,7 @@ package io.quorate.simulation.checker;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.ServerState;
@@ -221,9 +222,20 @@ public final class RecoveredHistoryChecker implements SimulationListener {
     }
 
     private void onReport(ServerView server, ServerId from, PeerReport report) {
-        if (report.recoveredEpoch() >= start.epoch() && server.configurations().member(from) != null) {
+        if (report.recoveredEpoch() >= start.epoch()
+                && server.configurations().member(from) != null
+                && !isBystander(server, from, report)) {
             informed.add(server.id());
         }
+    }
+
+    /// Such a server would report the same after an abandoned drill, so it must not stop a majority.
+    private boolean isBystander(ServerView server, ServerId from, PeerReport report) {
+        HistorySummary theirs = report.history();
+        boolean lacksRecovery = theirs != null && theirs.epoch() < start.epoch();
+        return server.configurations().isVoter(from)
+                ? lacksRecovery && roles.before(server.id()).broadcasting()
+                : lacksRecovery || report.forkOrNone().open();
     }
 
     /// A read-only server cannot know whether a session has ended.

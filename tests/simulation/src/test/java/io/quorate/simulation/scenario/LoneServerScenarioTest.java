@@ -219,6 +219,28 @@ final class LoneServerScenarioTest {
         ensemble.assertServe(keepsEnsemble ? Set.of(3) : Set.of(1, 2), 1, 2, 3);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aVoterThatReturnsFromAStagingEnsembleWaits(boolean isRestored) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ensemble.stop(1);
+        ensemble.write(3, 2);
+        if (isRestored) {
+            ensemble.fill(ensemble.site.backUp(3), 1, 4);
+        }
+        List.of(1, 4).forEach(server -> ensemble.site.configure(server, new Members(List.of(1, 4), List.of())));
+        ensemble.serve(1, 4);
+        ensemble.write(1, 3);
+        ensemble.stop(1, 4);
+        ensemble.site.configure(1, ForkedEnsemble.THREE);
+
+        ensemble.assertWait(1);
+
+        ensemble.assertServe(Set.of(1, 2), 2, 3);
+        assertThat(ensemble.epoch(3)).isOne();
+        assertThat(ensemble.site.adviceOf(1)).isEqualTo(new Advice.GiveUpOneSide(List.of(1)));
+    }
+
     @Test
     void aStandaloneDirectoryOfAnEarlierReleaseIsAForkWithAnEmptyBase() {
         ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();

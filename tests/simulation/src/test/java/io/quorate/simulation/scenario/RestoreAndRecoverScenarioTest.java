@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// `quorate restore` and `quorate recover` on some of the servers. See `docs/decisions/restoring.md`.
@@ -432,6 +433,54 @@ final class RestoreAndRecoverScenarioTest {
         ensemble.assertServe(Set.of(2), 1, 2, 3);
 
         assertThat(ensemble.keptOn(3)).contains(1);
+    }
+
+    /// Server 4 has run during the drill. With `reconfigurable`, it has also taken the recovered data.
+    @ParameterizedTest
+    @CsvSource({"false,false,false", "false,false,true", "false,true,false", "true,false,false", "true,false,true"})
+    void aBystanderOfAnAbandonedDrillDoesNotStopTheMajority(boolean reconfigurable, boolean votes, boolean keepsDrill) {
+        Members members = votes ? ForkedEnsemble.THREE.withVoter(4).withVoter(5) : ForkedEnsemble.THREE.withObserver(4);
+        int[] majority = votes ? new int[] {2, 3, 5} : new int[] {2, 3};
+        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable, members);
+        ensemble.serve(majority);
+        ensemble.serve(1, 4);
+        ensemble.write(3, 1);
+        ensemble.stop(majority);
+        ensemble.recover(1, false);
+        ensemble.serve(1);
+        ensemble.site.scenario().pass(10);
+        ensemble.write(1, 2);
+        ensemble.stop(1, 4);
+        ensemble.site.configure(1, members);
+        ensemble.serve(majority);
+        ensemble.write(3, 3);
+        if (keepsDrill) {
+            ensemble.assertWait(1);
+            ensemble.start(4);
+            ensemble.site.scenario().pass(10);
+            ensemble.assertServe(Set.of(1, 3), majority);
+        }
+        ensemble.empty(1);
+        ensemble.start(1);
+        // While one of five voters is down, an admission can take twice initLimit.
+        assertThat(ensemble.site.holdsWithin(60_000, () -> ensemble.site.serves(1)))
+                .isTrue();
+
+        ensemble.assertServe(Set.of(1, 3), 4);
+
+        ensemble.stop(1, 2, 3, 4);
+        ensemble.assertServe(Set.of(1, 3), 1, 2, 3, 4);
+    }
+
+    @Test
+    void aRestoredStandaloneServerGrowsAsSoonAsASecondRuns() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        IntConsumer backup = ensemble.site.backUp(3);
+        ensemble.empty(2, 3);
+        ensemble.fill(backup, 1);
+        ensemble.runAlone(1);
+
+        ensemble.assertServe(Set.of(1), 1, 2);
     }
 
     @Test

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// Takes this server's vote if another member's report shows that its data is lost, outdated or superseded.
 record Abstentions(
         ServerId self,
+        long epochAtStart,
         History history,
         Membership membership,
         PeerReports reports,
@@ -168,7 +169,9 @@ record Abstentions(
         boolean hasOtherFork = theirReport.fork() != null
                 && fork.current().firstEpoch() > theirs.epoch()
                 && fork.current().name() != theirReport.forkOrNone().name();
-        return membership.configurations().isVoter(self)
+        // Only an epoch from before this server's start is older than all notifications.
+        return own.epoch() == epochAtStart
+                && membership.configurations().isVoter(self)
                 && own.written()
                 && theirs.written()
                 && !theirs.isForeignTo(own)

@@ -167,7 +167,10 @@ final class OperatedEnsemble {
             Site.Advice advice = advice();
             if (advised < MAX_ADVICE && advice != null) {
                 follow(advice);
-            } else if (!upgradeOtherSoftware()) {
+            } else if (upgradeOtherSoftware()) {
+                // Emptied ZooKeepers elect each other, so the advice has not had its chance yet.
+                advised = 0;
+            } else {
                 throw Guarantee.I_LIVENESS.violation(
                         "only %s of %s serve, and the advice is %s", serving(), members, advice);
             }

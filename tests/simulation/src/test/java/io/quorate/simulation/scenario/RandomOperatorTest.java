@@ -29,7 +29,7 @@ final class RandomOperatorTest {
             longs = {
                 500207, 500617, 502825, 503004, 508553, 509986, 900745, 1001469, 1001517, 1003003, 1003026, 1003711,
                 1202632, 1202801, 1203397, 1203800, 1300561, 1602448, 1704129, 1708213, 2101596, 2102211, 2107588,
-                        2116419
+                2116419, 2406434
             })
     void seedsThatHaveFailedKeepTheRules(long seed) throws InterruptedException {
         pass(seed, 1, 1);

@@ -64,6 +64,7 @@ public final class ServerContext {
 
     private Settings settings;
     private boolean needsSnapshot;
+    private boolean cannotTruncate;
     private boolean neededForQuorum;
     private long maxAcceptedEpoch;
     private long lastOutgoingLink;
@@ -238,8 +239,18 @@ public final class ServerContext {
         outbox.warn(reason + "; requesting a snapshot from the leader");
     }
 
+    /// Whether the snapshot cannot be deferred, because this server's log does not fit its leader's.
+    public boolean cannotTruncate() {
+        return cannotTruncate;
+    }
+
+    public void onTruncationRefused() {
+        cannotTruncate = true;
+    }
+
     public void clearSnapshotRequest() {
         needsSnapshot = false;
+        cannotTruncate = false;
         standing.setWrongTree(false);
     }
 

@@ -21,7 +21,8 @@ final class AcceptingEpoch extends FollowerPhase {
     AcceptingEpoch(Connecting previous, PeerMessage.LeaderInfo leaderInfo) {
         super(previous);
         this.leaderInfo = leaderInfo;
-        boolean defers = context.needsSnapshot() && context.isNeededForQuorum() && !role.isObserver();
+        boolean defers =
+                context.needsSnapshot() && context.isNeededForQuorum() && !role.isObserver() && !needsSnapshotAtOnce();
         deferredSnapshot = new DeferredSnapshot(context.settings(), context.membership(), context.clock(), defers);
     }
 
@@ -64,6 +65,8 @@ final class AcceptingEpoch extends FollowerPhase {
             link.send(new PeerMessage.AckEpoch(Zxid.ZERO, request.currentEpoch()));
         } else if (request != null) {
             link.send(request);
+        } else if (needsSnapshotAtOnce()) {
+            link.send(new PeerMessage.AckEpoch(history.lastLogged(), currentEpoch, SnapshotPart.NONE, true));
         } else if (deferredSnapshot.mayReportHistory(context.needsSnapshot(), currentEpoch.isPresent())) {
             boolean isUnproven = context.standing().joining().isUnproven();
             link.send(new PeerMessage.AckEpoch(history.lastLogged(), currentEpoch, SnapshotPart.NONE, isUnproven));
@@ -75,6 +78,11 @@ final class AcceptingEpoch extends FollowerPhase {
             Zxid reported = hidesTxns && mayBeEmpty ? Zxid.startOf(history.acceptedEpoch() + 1) : Zxid.ZERO;
             link.send(new PeerMessage.AckEpoch(reported, OptionalLong.empty()));
         }
+    }
+
+    /// A follower that deferred its snapshot would be told to truncate again. Other leaders lack such a request.
+    private boolean needsSnapshotAtOnce() {
+        return context.cannotTruncate() && context.isNeededForQuorum() && leaderInfo.fork() != null;
     }
 
     /// A former standalone ZooKeeper would reject the usual request for a snapshot as ahead of its own history.

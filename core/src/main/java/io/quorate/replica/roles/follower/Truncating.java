@@ -50,6 +50,7 @@ final class Truncating extends FollowerPhase {
     @Override
     public FollowerPhase onEvent(Event event) {
         if (event instanceof Event.TruncationRefused(Zxid zxid)) {
+            context.onTruncationRefused();
             failAndRequireSnapshot(Sentence.of("cannot truncate the log to zxid %s, which it does not contain", zxid));
         }
         return event instanceof Event.LogTruncated ? resume() : this;

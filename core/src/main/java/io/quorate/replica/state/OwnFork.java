@@ -106,7 +106,7 @@ public final class OwnFork {
     /// The current record, with the last write that this server has acknowledged alone.
     public Fork reported() {
         EnsembleConfig newest = membership.configurations().newest();
-        if (!isOpen() || !record.written() || newest.members().size() == 1) {
+        if (!isOpen() || !record.written() || settings.standalone()) {
             return current();
         }
         // Writes after a reconfiguration that adds voters have needed these voters.

@@ -79,7 +79,7 @@ public final class ForkConfigs {
             return false;
         }
         Fork theirs = notification.report().forkOrNone();
-        if (hasLeftoverWeights(from, notification)) {
+        if (hasLeftoverWeights(from, notification) || isOfOtherCopy(from, notification)) {
             return false;
         }
         if (!theirs.open() || theirs.isSharedBy(fork.current()) || reports.recoveredEpoch() >= theirs.firstEpoch()) {
@@ -92,6 +92,16 @@ public final class ForkConfigs {
                 || membership.config().isQuorum(List.of(from))
                 || hasMissed(theirs, config)
                 || (theirs.kind() != Fork.Kind.RECOVERY && forks.isNewTo(from, notification.report()));
+    }
+
+    /// Whether a copy of this fork has made that configuration, and lacks this server's writes.
+    private boolean isOfOtherCopy(ServerId from, ElectionNotification notification) {
+        Fork theirs = notification.report().forkOrNone();
+        EnsembleConfig config =
+                theirs.open() && forks.guardsWrites() && forks.differsOn(from) && !forks.areWritesOn(from)
+                        ? membership.tryParse(notification.config())
+                        : null;
+        return config != null && isMadeBy(theirs, config);
     }
 
     /// Whether a restored server still has the configuration of its recovery, and would overrule a shared history.

@@ -231,7 +231,8 @@ public final class ForkElection {
     private boolean hasElectors(ForkRules rules, List<Answer> others) {
         List<ServerId> side = new ArrayList<>(List.of(self));
         if (Stream.concat(others.stream(), peers.departedVoters()).noneMatch(rules::mayBeStaleCopyOf)) {
-            peers.voters(peer -> rules.covers(peer.answer())).forEach(other -> side.add(other.voter()));
+            peers.voters(peer -> rules.covers(peer.answer()) && !servesWithOtherMembers(peer))
+                    .forEach(other -> side.add(other.voter()));
         }
         if (countsOtherServers()
                 && others.stream().noneMatch(rules::defersTo)
@@ -242,6 +243,11 @@ public final class ForkElection {
                     .forEach(other -> side.add(other.voter()));
         }
         return membership.configurations().isQuorum(side);
+    }
+
+    private boolean servesWithOtherMembers(ForkPeers.Peer peer) {
+        return peer.state() != ServerState.LOOKING
+                && !(membership.configurations().isVoter(peer.leader()) && lineage.isVoterFor(peer.leader()));
     }
 
     /// A restore and an empty server must not win merely by meeting before an intact voter is up.

@@ -46,9 +46,9 @@ record Impasses(
             found = recovered == null || lineage.isVoterFor(recovered)
                     ? callVoters()
                     : new Impasse(Impasse.Cause.RECOVERED_ALONE, List.of(recovered), recovered, Zxid.ZERO);
-            Impasse apart = impasseOfOtherMembers();
-            if (apart != null && (found == null ? !isQuorumLooking() : found.cause() == Impasse.Cause.ABSENT_VOTERS)) {
-                found = apart;
+            if (found == null ? !isQuorumLooking() : found.cause() == Impasse.Cause.ABSENT_VOTERS) {
+                Impasse apart = impasseOfOtherMembers(found != null);
+                found = apart == null ? found : apart;
             }
         }
         return found == null ? impasseOfSingleServers() : found;
@@ -76,14 +76,19 @@ record Impasses(
 
     /// The voters that serve a fork with other members, and their leader. They run already, so the advice to start
     /// them would not help.
-    private @Nullable Impasse impasseOfOtherMembers() {
+    ///
+    /// @param isAwaited whether a roll call waits for absent voters. Otherwise a leader without writes may be about
+    ///     to add this server
+    private @Nullable Impasse impasseOfOtherMembers(boolean isAwaited) {
         SortedSet<ServerId> apart = new TreeSet<>();
         for (ServerId voter : membership.configurations().voterIds()) {
             ServerId leader = peers.leaderOfFork(voter);
             RollCall.Answer leaders = peers.answerOf(leader);
             if (leader != null
                     && (membership.config().isObserver(leader)
-                            || (leaders != null && leaders.hasOwnWrites() && !lineage.isVoterFor(leader)))) {
+                            || (leaders != null
+                                    && (isAwaited || leaders.hasOwnWrites())
+                                    && !lineage.isVoterFor(leader)))) {
                 apart.addAll(List.of(voter, leader));
             }
         }

@@ -57,8 +57,8 @@ record Abstentions(
     }
 
     private boolean ignoresRecovery(ServerId from, PeerReport theirs) {
-        return theirs.recoveredEpoch() > reports.recoveredEpoch()
-                        && (isFromBystander(from, theirs) || hasGivenUp(theirs.recoveredEpoch()))
+        boolean isNews = theirs.recoveredEpoch() > reports.recoveredEpoch();
+        return (isNews && (isFromBystander(from, theirs) || hasGivenUp(theirs.recoveredEpoch())))
                 || isReplacedRecovery(from, theirs);
     }
 
@@ -75,9 +75,14 @@ record Abstentions(
                 : (lacksIt || theirs.forkOrNone().open()) && lineage.summary().written();
     }
 
+    /// Whether this server waits with the writes of its own recovery. A learner of that recovery has no such writes.
     private boolean hasGivenUp(long recoveredEpoch) {
         Fork own = fork.current();
-        return own.open() && own.kind() == Fork.Kind.RECOVERY && !own.hasBase() && own.firstEpoch() == recoveredEpoch;
+        return own.open()
+                && own.written()
+                && own.kind() == Fork.Kind.RECOVERY
+                && !own.hasBase()
+                && own.firstEpoch() == recoveredEpoch;
     }
 
     /// Whether a forgotten observer has a recovery that a restore or a fresh start of the voters has since

@@ -105,7 +105,9 @@ record ForkRules(Answer own) {
         boolean hasWrites = other.report().fork() == null
                 ? other.history().votes() && other.history().isBeyond(own.history())
                 : other.hasOwnWrites();
-        return hasWrites && areWritesOn(other) && !isSharedBy(other);
+        // The operator has preferred a recovery to the other copies of its data.
+        boolean isPreferred = fork().isOpenRecovery() && other.fork().name() != fork().name();
+        return hasWrites && !isPreferred && areWritesOn(other) && !isSharedBy(other);
     }
 
     /// Whether copies of this fork must not elect each other without `other`, which may have continued their

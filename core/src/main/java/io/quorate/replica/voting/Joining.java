@@ -16,6 +16,7 @@ import io.quorate.replica.state.OwnFork;
 import io.quorate.replica.state.PeerReports;
 import io.quorate.replica.voting.VotingState.Abstaining;
 import io.quorate.zab.election.Election;
+import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.List;
 
 /// What a server saves while it takes a leader's history. The package's description has the order of the steps.
@@ -145,7 +146,17 @@ public final class Joining {
 
     /// Whether this server joins as if it were empty. Its epochs would make the leader step down.
     public boolean discardsFork() {
-        return forks.isOutvoted() && right.state() instanceof Abstaining;
+        return (forks.isOutvoted() && right.state() instanceof Abstaining) || isStrangerAheadOfLeader();
+    }
+
+    /// A leader raises its epoch only for members, and this server becomes one only after it has joined.
+    private boolean isStrangerAheadOfLeader() {
+        ElectionNotification last = isSuperseded() && knowsItsLeader() ? lineage.lastOf(election.leader()) : null;
+        EnsembleConfig theirs = last == null ? null : membership.tryParse(last.config());
+        return theirs != null
+                && theirs.member(self) == null
+                && election.vote().peerEpoch() < history.acceptedEpoch()
+                && isLeaderForeign();
     }
 
     /// A leader has admitted this server, which is about to write to its disk.

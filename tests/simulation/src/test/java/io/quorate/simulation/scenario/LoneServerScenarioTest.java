@@ -242,6 +242,27 @@ final class LoneServerScenarioTest {
     }
 
     @Test
+    void aMachineWithTheHigherEpochOfAnotherEnsembleCanBeAdded() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();
+        for (int i = 0; i < 3; i++) {
+            ensemble.stop(1, 2, 3);
+            ensemble.serve(1, 2, 3);
+        }
+        ensemble.stop(1);
+        ensemble.empty(2, 3);
+        Members two = new Members(List.of(2, 3), List.of());
+        List.of(2, 3).forEach(server -> ensemble.site.configure(server, two));
+        ensemble.serve(2, 3);
+        ensemble.write(3, 2);
+        ensemble.site.configure(1, two.withObserver(1));
+
+        ensemble.assertServe(Set.of(2), 1);
+
+        assertThat(ensemble.site.reconfigure(3, ForkedEnsemble.THREE)).isTrue();
+        assertThat(ensemble.keptOn(1)).contains(1);
+    }
+
+    @Test
     void aStandaloneDirectoryOfAnEarlierReleaseIsAForkWithAnEmptyBase() {
         ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
         ensemble.runAlone(1);

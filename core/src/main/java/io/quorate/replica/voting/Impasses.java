@@ -47,7 +47,7 @@ record Impasses(
                     ? callVoters()
                     : new Impasse(Impasse.Cause.RECOVERED_ALONE, List.of(recovered), recovered, Zxid.ZERO);
             if (found == null ? !isQuorumLooking() : found.cause() == Impasse.Cause.ABSENT_VOTERS) {
-                Impasse apart = impasseOfOtherMembers(found != null);
+                Impasse apart = impasseOfOtherMembers(found != null || forks.guardsWrites());
                 found = apart == null ? found : apart;
             }
         }
@@ -77,8 +77,8 @@ record Impasses(
     /// The voters that serve a fork with other members, and their leader. They run already, so the advice to start
     /// them would not help.
     ///
-    /// @param isAwaited whether a roll call waits for absent voters. Otherwise a leader without writes may be about
-    ///     to add this server
+    /// @param isAwaited whether this server waits in any case. Otherwise a leader without writes may be
+    ///     about to add it
     private @Nullable Impasse impasseOfOtherMembers(boolean isAwaited) {
         SortedSet<ServerId> apart = new TreeSet<>();
         for (ServerId voter : membership.configurations().voterIds()) {

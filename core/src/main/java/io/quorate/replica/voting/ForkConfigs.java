@@ -59,7 +59,17 @@ public final class ForkConfigs {
 
     /// Whether this server sends its configuration without a version.
     public boolean hidesVersion() {
-        return isOrphaned() || (forks.isUndecided() && isMadeBy(fork.current(), membership.config()));
+        return isOrphaned()
+                || ((forks.isUndecided() || followsEditedList()) && isMadeBy(fork.current(), membership.config()));
+    }
+
+    /// Whether another server has run with a list of only itself. The operator may have corrected it there.
+    private boolean followsEditedList() {
+        EnsembleConfig config = membership.config();
+        return fork.isOpen()
+                && config.members().size() == 1
+                && config.member(self) == null
+                && new Zxid(config.version()).isEpochStart();
     }
 
     /// Whether the configuration is from the start of an epoch that the data directory has never reached. The
@@ -200,11 +210,13 @@ public final class ForkConfigs {
                 && theirs.members().containsKey(self);
     }
 
-    /// Whether this server has followed a recovered voter that has since joined another history.
+    /// Whether this server has followed a recovered or only voter that has since joined another history.
     private boolean isAbandonedBy(ServerId from, ElectionNotification notification) {
         Fork own = fork.current();
+        boolean isGivenUp = own.kind() == Fork.Kind.RECOVERY
+                || (followsEditedList() && notification.report().forkOrNone().name() != own.name());
         return own.open()
-                && own.kind() == Fork.Kind.RECOVERY
+                && isGivenUp
                 && isMadeBy(own, membership.config())
                 && membership.config().isQuorum(List.of(from))
                 && notification.state() != ServerState.LOOKING

@@ -263,6 +263,23 @@ final class LoneServerScenarioTest {
     }
 
     @Test
+    void anEditedListDoesNotReturnToItsServer() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();
+        ensemble.stop(1);
+        ensemble.empty(2, 3);
+        ensemble.site.configure(3, Members.STANDALONE.withVoter(3));
+        ensemble.site.configure(2, ForkedEnsemble.THREE);
+        ensemble.serve(3, 2);
+        ensemble.empty(3);
+        ensemble.site.configure(3, ForkedEnsemble.THREE);
+
+        ensemble.serve(2, 3);
+
+        assertThat(ensemble.site.scenario().status(3).config().voters()).isEqualTo(3);
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
+    }
+
+    @Test
     void aStandaloneDirectoryOfAnEarlierReleaseIsAForkWithAnEmptyBase() {
         ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
         ensemble.runAlone(1);

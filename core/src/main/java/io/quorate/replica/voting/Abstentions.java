@@ -62,17 +62,17 @@ record Abstentions(
                 || isReplacedRecovery(from, theirs);
     }
 
-    /// Whether the sender has merely run during a recovery, which the operator may have abandoned since. A
+    /// Whether an observer has run during a recovery, which the operator may have abandoned since. A
     /// recovered voter that still serves reports its recovery itself.
     private boolean isFromBystander(ServerId from, PeerReport theirs) {
         HistorySummary theirHistory = theirs.history();
         if (theirHistory == null || theirs.recoveredEpoch() <= history.currentEpoch()) {
             return false;
         }
-        boolean lacksIt = theirHistory.epoch() < theirs.recoveredEpoch();
-        return membership.configurations().isVoter(from)
-                ? lacksIt && announcer.isBroadcasting()
-                : (lacksIt || theirs.forkOrNone().open()) && lineage.summary().written();
+        return !membership.configurations().isVoter(from)
+                && (theirHistory.epoch() < theirs.recoveredEpoch()
+                        || theirs.forkOrNone().open())
+                && lineage.summary().written();
     }
 
     /// Whether this server waits with the writes of its own recovery. A learner of that recovery has no such writes.

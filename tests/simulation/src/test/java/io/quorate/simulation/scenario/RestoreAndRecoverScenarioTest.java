@@ -437,10 +437,10 @@ final class RestoreAndRecoverScenarioTest {
 
     /// Server 4 has run during the drill. With `reconfigurable`, it has also taken the recovered data.
     @ParameterizedTest
-    @CsvSource({"false,false,false", "false,false,true", "false,true,false", "true,false,false", "true,false,true"})
-    void aBystanderOfAnAbandonedDrillDoesNotStopTheMajority(boolean reconfigurable, boolean votes, boolean keepsDrill) {
-        Members members = votes ? ForkedEnsemble.THREE.withVoter(4).withVoter(5) : ForkedEnsemble.THREE.withObserver(4);
-        int[] majority = votes ? new int[] {2, 3, 5} : new int[] {2, 3};
+    @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+    void anObserverOfAnAbandonedDrillDoesNotStopTheMajority(boolean reconfigurable, boolean keepsDrill) {
+        Members members = ForkedEnsemble.THREE.withObserver(4);
+        int[] majority = {2, 3};
         ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable, members);
         ensemble.serve(majority);
         ensemble.serve(1, 4);
@@ -461,10 +461,7 @@ final class RestoreAndRecoverScenarioTest {
             ensemble.assertServe(Set.of(1, 3), majority);
         }
         ensemble.empty(1);
-        ensemble.start(1);
-        // While one of five voters is down, an admission can take twice initLimit.
-        assertThat(ensemble.site.holdsWithin(60_000, () -> ensemble.site.serves(1)))
-                .isTrue();
+        ensemble.serve(1);
 
         ensemble.assertServe(Set.of(1, 3), 4);
 

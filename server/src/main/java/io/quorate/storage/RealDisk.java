@@ -114,6 +114,10 @@ public final class RealDisk implements Disk {
 
     @Override
     public Output open(Path file, long offset) throws IOException {
+        if (ForeignFiles.isReadOnly(file)) {
+            ForeignFiles.takeOver(file);
+            syncDirectoryOf(file);
+        }
         return new RealOutput(FileChannel.open(file, StandardOpenOption.WRITE).position(offset));
     }
 
@@ -162,26 +166,39 @@ public final class RealDisk implements Disk {
 
     @Override
     public @Nullable Closeable lock(Path file) throws IOException {
-        FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.CREATE);
-        FileLock lock = tryLock(channel);
-        if (lock == null) {
-            channel.close();
+        if (!ForeignFiles.isReadOnly(file)) {
+            return tryLock(FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.CREATE), false);
+        }
+        // Replacing the file would let two servers lock different files.
+        Closeable second = lock(file.resolveSibling(file.getFileName() + ForeignFiles.SECOND_LOCK_SUFFIX));
+        if (second == null) {
             return null;
         }
-        // Closing the channel releases the lock.
-        return channel;
+        Closeable shared = tryLock(FileChannel.open(file, StandardOpenOption.READ), true);
+        if (shared == null) {
+            second.close();
+            return null;
+        }
+        return () -> {
+            try (second) {
+                shared.close();
+            }
+        };
     }
 
-    private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {
+    /// Returns the channel, whose closing releases the lock; null if the file is locked.
+    private static @Nullable FileChannel tryLock(FileChannel channel, boolean isShared) throws IOException {
+        FileLock lock = null;
         try {
-            return channel.tryLock();
+            lock = channel.tryLock(0, Long.MAX_VALUE, isShared);
         } catch (OverlappingFileLockException ignored) {
             // This process already holds the lock.
-            return null;
-        } catch (IOException failure) {
-            channel.close();
-            throw failure;
+        } finally {
+            if (lock == null) {
+                channel.close();
+            }
         }
+        return lock == null ? null : channel;
     }
 
     private record RealOutput(FileChannel channel) implements Output {

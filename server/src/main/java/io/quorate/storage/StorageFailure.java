@@ -1,5 +1,7 @@
 package io.quorate.storage;
 
+import java.nio.file.AccessDeniedException;
+
 /// The disk failed, or its data is unusable. The message is one sentence for the operator.
 ///
 /// The caller must end the process with {@link #exitCode()}: after a failed write or sync, only recovery can
@@ -7,6 +9,9 @@ package io.quorate.storage;
 /// depends on it.
 public final class StorageFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
+
+    private static final String NEEDS_PERMISSION =
+            "; the server's user must be able to read and write it: use chown or chmod";
 
     /// The cause, with ZooKeeper's exit code for it.
     public enum Kind {
@@ -35,7 +40,7 @@ public final class StorageFailure extends RuntimeException {
     }
 
     public StorageFailure(Kind kind, String message, Throwable cause) {
-        super(message + ": " + cause, cause);
+        super(message + ": " + cause + (cause instanceof AccessDeniedException ? NEEDS_PERMISSION : ""), cause);
         this.kind = kind;
     }
 

@@ -4,6 +4,7 @@ import io.quorate.client.ServerAddress;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.storage.ForeignFiles;
 import io.quorate.storage.directory.DataDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,6 +47,10 @@ public final class ServerProcessFinder {
 
     /// Tries the lock and releases it at once, but a server that starts at this moment would fail.
     private static boolean isLocked(Path lock) {
+        Path second = lock.resolveSibling(lock.getFileName() + ForeignFiles.SECOND_LOCK_SUFFIX);
+        if (Files.exists(second) && isLocked(second)) {
+            return true;
+        }
         try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.WRITE);
                 FileLock taken = channel.tryLock()) {
             return taken == null;

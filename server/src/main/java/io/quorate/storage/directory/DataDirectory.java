@@ -4,6 +4,7 @@ import io.quorate.model.Invariant;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.snapshot.SnapshotSource;
 import io.quorate.storage.Disk;
+import io.quorate.storage.ForeignFiles;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.StorageFailure.Kind;
 import io.quorate.storage.directory.SnapshotInstallation.OldFiles;
@@ -40,7 +41,7 @@ public final class DataDirectory implements Closeable {
     public static final String FORK = "fork";
 
     /// Prefix of a file that is still being written. ZooKeeper ignores such files.
-    public static final String UNFINISHED_PREFIX = "unfinished-";
+    public static final String UNFINISHED_PREFIX = ForeignFiles.UNFINISHED_PREFIX;
 
     private final Disk disk;
     private final Path snapshotDirectory;

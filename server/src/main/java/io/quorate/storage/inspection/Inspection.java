@@ -7,6 +7,7 @@ import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnDigest;
 import io.quorate.storage.Disk;
+import io.quorate.storage.ForeignFiles;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
@@ -228,7 +229,8 @@ public record Inspection(Disk disk, int maxRecordBytes) {
                                 LogLocation.NAME,
                                 RecoveryMarker.NAME,
                                 DataDirectory.FORK,
-                                DataDirectory.LOCK)
+                                DataDirectory.LOCK,
+                                DataDirectory.LOCK + ForeignFiles.SECOND_LOCK_SUFFIX)
                         .contains(name.endsWith(".tmp") ? name.substring(0, name.length() - 4) : name);
     }
 

@@ -3,8 +3,10 @@ package io.quorate.acceptance.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
+import io.quorate.acceptance.harness.Background;
 import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
+import io.quorate.harness.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// An installation that root owns and another user runs.
@@ -38,16 +41,21 @@ final class OwnerTest {
         return Command.of("bash", "-c", "cd " + world + " && " + line).run().succeeded();
     }
 
-    private Outcome asUser(String... words) {
-        var all = new ArrayList<String>();
-        if (System.getProperty("user.name", "").equals("root")) {
-            all.addAll(List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"));
-        }
+    private static Outcome asUser(String... words) {
+        return command(toUser(), words).run();
+    }
+
+    private static List<String> toUser() {
+        return System.getProperty("user.name", "").equals("root")
+                ? List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups")
+                : List.of();
+    }
+
+    private static Command command(List<String> launcher, String... words) {
+        var all = new ArrayList<>(launcher);
         all.add(home.resolve("bin").resolve(words[0]).toString());
         all.addAll(List.of(words).subList(1, words.length));
-        return Command.of(all)
-                .with("XDG_DATA_HOME", world.resolve("own").toString())
-                .run();
+        return Command.of(all).with("XDG_DATA_HOME", world.resolve("own").toString());
     }
 
     /// The invalid port makes `up` exit before it starts servers.
@@ -69,6 +77,49 @@ final class OwnerTest {
         assertThat(start.err())
                 .contains("Cannot write " + home + "/logs/")
                 .endsWith(", where the log goes: set ZOO_LOG_DIR to a directory that this user can write.\n");
+    }
+
+    /// Only root can make another user's files, so any other user takes the permission from its own.
+    @Test
+    @Tag("long")
+    void aServerRunsAsItsUserAgainAfterAStartAsRoot() throws IOException {
+        int port = Ports.reserve();
+        String server = "localhost:" + port;
+        Path config = Files.writeString(world.resolve("own/root.cfg"), """
+                clientPort=%d
+                clientPortAddress=127.0.0.1
+                admin.enableServer=false
+                dataDir=%s/own/root
+                dataLogDir=%s/own/root-log
+                """.formatted(port, world, world));
+        String _ = shell("mkdir -p -m 777 own/root own/root-log own/root/version-2 own/root-log/version-2");
+        String[] start = {"zkServer.sh", "start-foreground", config.toString()};
+        try (Background asRoot = serve(command(List.of(), start), port)) {
+            String _ =
+                    asUser("zkCli.sh", "-server", server, "create", "/by-root").succeeded();
+            String _ = shell("chmod a=r own/root*/version-2/*");
+            assertThat(asUser(start))
+                    .extracting(refused -> refused.out() + refused.err())
+                    .asString()
+                    .contains("is in use by another server");
+            int _ = asRoot.stop();
+        }
+
+        try (Background _ = serve(command(toUser(), start), port)) {
+            String _ = asUser("zkCli.sh", "-server", server, "create", "/by-root/by-user")
+                    .succeeded();
+            assertThat(asUser(start))
+                    .extracting(refused -> refused.out() + refused.err())
+                    .asString()
+                    .contains("is in use by another server");
+        } finally {
+            Ports.release(port);
+        }
+    }
+
+    private static Background serve(Command server, int port) throws IOException {
+        Path log = world.resolve("own/server.log");
+        return new Background(server.startWithLog(log), log).awaitServing(port);
     }
 
     @Test

@@ -147,7 +147,9 @@ record Doctor(Findings findings, List<String> summary) {
     private static String contents(DataFiles folder) {
         long bytes = folder.snapshotBytes()
                 + folder.logs().stream().mapToLong(LogSummary::validBytes).sum();
+        long kept = folder.keptBytes();
         return Sentences.count(folder.snapshots().size(), "snapshot") + ", "
-                + Sentences.count(folder.logs().size(), "log file") + ", " + ByteSize.text(bytes);
+                + Sentences.count(folder.logs().size(), "log file") + ", " + ByteSize.text(bytes)
+                + (kept == 0 ? "" : ", and " + ByteSize.text(kept) + " in kept files");
     }
 }

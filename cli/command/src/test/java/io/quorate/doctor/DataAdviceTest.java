@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.command.LocalFiles;
 import io.quorate.doctor.AdviceCase.Step;
+import io.quorate.doctor.checks.DataFiles;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.Txn;
@@ -59,6 +60,15 @@ final class DataAdviceTest {
     void followingTheAdviceEndsTheFindingAndKeepsAllTxns(AdviceCase advice) throws Exception {
         advice.check(installed);
         installed.assertHasTxns(20);
+    }
+
+    @Test
+    void keptFilesAreCounted() throws IOException {
+        installed.write("data/version-2/previous-1-10000000a-" + FIRST, "12345");
+
+        assertThat(DataFiles.read(installed.files.data, installed.files.data, 1 << 20, false)
+                        .keptBytes())
+                .isEqualTo(5);
     }
 
     static List<AdviceCase> directories() {

@@ -3,16 +3,20 @@ package io.quorate.doctor.checks;
 import io.quorate.model.Zxid;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.KeptSet;
 import io.quorate.storage.inspection.Inspection;
 import io.quorate.storage.inspection.NumberSummary;
 import io.quorate.storage.log.LogSummary;
 import io.quorate.storage.log.LogTail;
 import io.quorate.storage.snapshot.SnapshotSummary;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The files of one server, read once for all checks.
 ///
@@ -47,6 +51,17 @@ public record DataFiles(
 
     public long snapshotBytes() {
         return snapshots.stream().mapToLong(SnapshotSummary::sizeBytes).sum();
+    }
+
+    /// The size of the files that a {@link KeptSet} has taken out of use.
+    public long keptBytes() {
+        return Stream.of(snapshotFolder, logFolder)
+                .distinct()
+                .map(folder -> folder.toFile().listFiles((parent, name) -> KeptSet.of(name) != null))
+                .filter(Objects::nonNull)
+                .flatMap(Stream::of)
+                .mapToLong(File::length)
+                .sum();
     }
 
     /// What to do about damage in a file that a start needs.

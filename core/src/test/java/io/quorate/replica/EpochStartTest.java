@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 import java.util.List;
@@ -57,6 +58,27 @@ class EpochStartTest {
         assertThat(ensemble.explanations(1)).contains("no longer follows 2: server 2 has 3 as its leader");
         ensemble.heal();
         assertThat(ensemble.passUntilServing(1)).isLessThan(1000);
+    }
+
+    @Test
+    void leaderWarnsOfTwoMachinesWithOneId() {
+        ensemble.start(1, 2);
+        ensemble.passUntilServing(1, 2);
+
+        for (int connection = 0; connection <= 5; connection++) {
+            assertThat(ensemble.reportsOf(2, Effect.Warning.class)).isEmpty();
+            LinkId link = new LinkId(1000 + connection);
+            ensemble.server(2).post(new Event.LearnerConnected(link));
+            ensemble.server(2)
+                    .post(new Event.FromLearner(
+                            link, new PeerMessage.LearnerInfo(false, 0, new ServerId(3), 0x10000, 0)));
+            ensemble.settle();
+        }
+
+        assertThat(ensemble.reportsOf(2, Effect.Warning.class))
+                .singleElement()
+                .asString()
+                .contains("If two machines have the myid 3, stop one of them");
     }
 
     @Test

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 /// The links of a leader or observer master, with at most one for each server. Pings the learners, and disconnects
 /// those that time out by ZooKeeper's limits.
 public final class ConnectedLearners {
+    /// A single one is usual after a broken link that only the learner has noticed.
+    private static final int SUSPICIOUS_DISPLACEMENTS = 5;
+
     private final Settings settings;
     private final History history;
     private final Membership membership;
@@ -30,6 +33,9 @@ public final class ConnectedLearners {
     private final Outbox outbox;
     private final Consumer<ServerId> onRemoved;
     private final Map<LinkId, Learner> learners = new TreeMap<>((a, b) -> Long.compare(a.value(), b.value()));
+
+    /// How often a link of each member has replaced an open one.
+    private final Map<ServerId, Integer> displacements = new TreeMap<>();
 
     /// @param onRemoved called when a learner that has sent its id is gone
     public ConnectedLearners(ServerContext context, Consumer<ServerId> onRemoved) {
@@ -72,9 +78,19 @@ public final class ConnectedLearners {
         all().stream()
                 .filter(other -> info.server().equals(other.server()))
                 .toList()
-                .forEach(this::drop);
+                .forEach(other -> displace(other, info.server()));
         learner.onLearnerInfo(info);
         return true;
+    }
+
+    private void displace(Learner earlier, ServerId server) {
+        drop(earlier);
+        if (membership.configurations().member(server) != null
+                && displacements.merge(server, 1, Integer::sum) == SUSPICIOUS_DISPLACEMENTS) {
+            outbox.warn(
+                    "Server %s keeps connecting while it is still connected. If two machines have the myid %s, stop one of them"
+                            .formatted(server, server));
+        }
     }
 
     public void reject(Learner learner, ServerId server, String reason) {

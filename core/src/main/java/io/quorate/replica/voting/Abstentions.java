@@ -12,13 +12,13 @@ import io.quorate.replica.state.OwnFork;
 import io.quorate.replica.state.PeerReports;
 import io.quorate.replica.voting.VotingState.Voting;
 import io.quorate.zab.election.Election;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Takes this server's vote if another member's report shows that its data is lost, outdated or superseded.
 record Abstentions(
         ServerId self,
-        long epochAtStart,
         History history,
         Membership membership,
         PeerReports reports,
@@ -62,17 +62,17 @@ record Abstentions(
                 || isReplacedRecovery(from, theirs);
     }
 
-    /// Whether an observer has run during a recovery, which the operator may have abandoned since. A
+    /// Whether the sender has merely run during a recovery, which the operator may have abandoned since. A
     /// recovered voter that still serves reports its recovery itself.
     private boolean isFromBystander(ServerId from, PeerReport theirs) {
         HistorySummary theirHistory = theirs.history();
         if (theirHistory == null || theirs.recoveredEpoch() <= history.currentEpoch()) {
             return false;
         }
-        return !membership.configurations().isVoter(from)
-                && (theirHistory.epoch() < theirs.recoveredEpoch()
-                        || theirs.forkOrNone().open())
-                && lineage.summary().written();
+        boolean lacksIt = theirHistory.epoch() < theirs.recoveredEpoch();
+        return membership.configurations().isVoter(from)
+                ? lacksIt && announcer.isBroadcasting() && !membership.config().isQuorum(List.of(self))
+                : (lacksIt || theirs.forkOrNone().open()) && lineage.summary().written();
     }
 
     /// Whether this server waits with the writes of its own recovery. A learner of that recovery has no such writes.
@@ -175,7 +175,7 @@ record Abstentions(
                 && fork.current().firstEpoch() > theirs.epoch()
                 && fork.current().name() != theirReport.forkOrNone().name();
         // Only an epoch from before this server's start is older than all notifications.
-        return own.epoch() == epochAtStart
+        return !marks.hasSynchronized()
                 && membership.configurations().isVoter(self)
                 && own.written()
                 && theirs.written()

@@ -122,7 +122,7 @@ public final class Joining {
     /// that has read its report, and goes on leading.
     public boolean lacksRecovery(PeerMessage.LeaderInfo leader) {
         boolean isReplaced =
-                discardsFork() && leader.fork() != null && reports.recoveredEpoch() <= history.currentEpoch();
+                joinsAsEmpty() && leader.fork() != null && reports.recoveredEpoch() <= history.currentEpoch();
         return leader.newEpoch() < reports.recoveredEpoch() && !isReplaced && !hasOnlyHeardOfRecovery(leader);
     }
 
@@ -145,7 +145,7 @@ public final class Joining {
     }
 
     /// Whether this server joins as if it were empty. Its epochs would make the leader step down.
-    public boolean discardsFork() {
+    public boolean joinsAsEmpty() {
         return (forks.isOutvoted() && right.state() instanceof Abstaining) || isStrangerAheadOfLeader();
     }
 
@@ -219,8 +219,8 @@ public final class Joining {
                 || (lineage.hasTxns() && (wasReplaced || (mayDiffer && !marks.isLastEpochKnownTo(election.leader()))));
     }
 
-    /// Sets the fork's files aside, and accepts the leader's epoch as an empty server.
-    public void discardFork(long epoch) {
+    /// Sets this server's files aside, and accepts the leader's epoch as an empty server.
+    public void discardHistory(long epoch) {
         right.supersede("The ensemble has a leader without this server's history");
         abandonHistory(Zxid.ZERO);
         history.discard(epoch);
@@ -314,11 +314,12 @@ public final class Joining {
 
     private void abandonSharedHistory(HistorySummary own, Zxid snapshot) {
         ServerId leader = election.leader();
-        if (fork.isOpen()
+        boolean isOtherCopy = fork.isOpen()
                 && leader != null
                 && history.lastWrite().isAtMost(snapshot)
-                && !marks.isMissingOn(leader, history.lastWrite())) {
-            // The copies of this fork differ only in their sessions.
+                && !marks.isMissingOn(leader, history.lastWrite());
+        if (isOtherCopy || (isSuperseded() && !own.written())) {
+            // Only sessions are lost.
             rollbacks.forgetOwnHistory();
         }
         if (isUnproven && !isLeaderForeign() && hasWritesThatForkLacks()) {

@@ -81,6 +81,11 @@ final class Marks {
         return wasStandalone;
     }
 
+    /// Whether this server has had a leader's history since its start.
+    boolean hasSynchronized() {
+        return hasSynchronized;
+    }
+
     private Zxid end() {
         return Zxid.max(history.lastLogged(), Zxid.startOf(history.currentEpoch()));
     }

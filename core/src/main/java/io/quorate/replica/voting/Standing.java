@@ -96,18 +96,7 @@ public final class Standing {
         announcer = new MarkAnnouncer(settings, marks, election, clock, outbox, this::updateSupportAndReport);
         rollbacks = new Rollbacks(settings, marks, history, election, clock, outbox, announcer);
         abstentions = new Abstentions(
-                self,
-                history.currentEpoch(),
-                history,
-                membership,
-                reports,
-                fork,
-                right,
-                lineage,
-                marks,
-                announcer,
-                rollbacks,
-                election);
+                self, history, membership, reports, fork, right, lineage, marks, announcer, rollbacks, election);
         joining = new Joining(
                 settings,
                 right,

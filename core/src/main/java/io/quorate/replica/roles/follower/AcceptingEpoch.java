@@ -36,8 +36,8 @@ final class AcceptingEpoch extends FollowerPhase {
         Joining joining = context.standing().joining();
         joining.onAdmitted(leaderInfo);
         long epoch = leaderInfo.newEpoch();
-        if (joining.discardsFork()) {
-            joining.discardFork(epoch);
+        if (joining.joinsAsEmpty()) {
+            joining.discardHistory(epoch);
         } else if (epoch == history.acceptedEpoch()) {
             acknowledgeEpoch(OptionalLong.empty());
         } else {

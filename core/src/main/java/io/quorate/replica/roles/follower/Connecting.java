@@ -83,7 +83,7 @@ public final class Connecting extends FollowerPhase {
     }
 
     private long acceptedEpoch() {
-        return context.standing().joining().discardsFork() ? 0 : history.acceptedEpoch();
+        return context.standing().joining().joinsAsEmpty() ? 0 : history.acceptedEpoch();
     }
 
     private void failForLongCounters() {

@@ -229,12 +229,15 @@ public final class RecoveredHistoryChecker implements SimulationListener {
         }
     }
 
-    /// Such an observer would report the same after an abandoned drill, so it must not stop a majority.
+    /// Such a server would report the same after an abandoned drill, so it must not stop a majority.
     private boolean isBystander(ServerView server, ServerId from, PeerReport report) {
         HistorySummary theirs = report.history();
         boolean lacksRecovery = theirs != null && theirs.epoch() < start.epoch();
-        return !server.configurations().isVoter(from)
-                && (lacksRecovery || report.forkOrNone().open());
+        return server.configurations().isVoter(from)
+                ? lacksRecovery
+                        && roles.before(server.id()).broadcasting()
+                        && !server.configurations().current().isQuorum(List.of(server.id()))
+                : lacksRecovery || report.forkOrNone().open();
     }
 
     /// A read-only server cannot know whether a session has ended.

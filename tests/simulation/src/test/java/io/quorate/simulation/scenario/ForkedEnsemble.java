@@ -69,6 +69,13 @@ final class ForkedEnsemble {
         IntStream.of(servers).forEach(site::empty);
     }
 
+    /// The backup has write 1, and the ensemble also has write 2.
+    IntConsumer backUpAndWrite() {
+        IntConsumer backup = site.backUp(3);
+        write(3, 2);
+        return backup;
+    }
+
     /// Restores a backup, or puts a copy back.
     void fill(IntConsumer files, int... servers) {
         empty(servers);

@@ -2,14 +2,10 @@ package io.quorate.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.runtime.survivor.RecoveredMembers;
 import io.quorate.simulation.operator.Members;
 import io.quorate.simulation.operator.Site.Advice;
 import io.quorate.simulation.operator.Software;
-import io.quorate.simulation.world.Machine;
 import io.quorate.storage.directory.DataDirectory;
-import io.quorate.zab.quorum.Configurations;
-import io.quorate.zab.quorum.EnsembleConfig;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -30,26 +26,6 @@ final class LoneServerScenarioTest {
         ensemble.runAlone(1, 1);
 
         ensemble.assertServe(Set.of(1), 1, 2);
-        ensemble.stop(1);
-        ensemble.assertServe(Set.of(1), 2, 3);
-    }
-
-    @Test
-    void anOnlyVoterGrowsByReconfiguration() {
-        Members one = Members.STANDALONE.withVoter(1);
-        ForkedEnsemble ensemble = new ForkedEnsemble(true, one);
-        ensemble.serve(1);
-        ensemble.write(1, 1);
-        for (int server : List.of(2, 3)) {
-            ensemble.site.configure(server, one.withVoter(server));
-            ensemble.serve(server);
-        }
-
-        assertThat(ensemble.site.reconfigure(1, ForkedEnsemble.THREE)).isTrue();
-
-        assertThat(List.of(1, 2, 3))
-                .noneMatch(
-                        server -> ensemble.site.scenario().disk(server).fork().open());
         ensemble.stop(1);
         ensemble.assertServe(Set.of(1), 2, 3);
     }
@@ -115,20 +91,6 @@ final class LoneServerScenarioTest {
         ensemble.stop(3);
 
         ensemble.assertServe(Set.of(1, 2), 1, 2);
-    }
-
-    @Test
-    void aServerThatHasMissedTheShrinkingLearnsTheMembersFromTheOnlyVoter() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();
-        ensemble.stop(1);
-        assertThat(ensemble.site.reconfigure(3, new Members(List.of(3), List.of(1, 2))))
-                .isTrue();
-        ensemble.stop(2, 3);
-        ensemble.serve(3);
-        assertThat(ensemble.site.reconfigure(3, new Members(List.of(3), List.of(1))))
-                .isTrue();
-
-        ensemble.assertServe(Set.of(1), 1);
     }
 
     @Test
@@ -263,23 +225,6 @@ final class LoneServerScenarioTest {
     }
 
     @Test
-    void anEditedListDoesNotReturnToItsServer() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();
-        ensemble.stop(1);
-        ensemble.empty(2, 3);
-        ensemble.site.configure(3, Members.STANDALONE.withVoter(3));
-        ensemble.site.configure(2, ForkedEnsemble.THREE);
-        ensemble.serve(3, 2);
-        ensemble.empty(3);
-        ensemble.site.configure(3, ForkedEnsemble.THREE);
-
-        ensemble.serve(2, 3);
-
-        assertThat(ensemble.site.scenario().status(3).config().voters()).isEqualTo(3);
-        ensemble.assertServe(Set.of(1), 1, 2, 3);
-    }
-
-    @Test
     void aStandaloneDirectoryOfAnEarlierReleaseIsAForkWithAnEmptyBase() {
         ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
         ensemble.runAlone(1);
@@ -339,31 +284,6 @@ final class LoneServerScenarioTest {
         assertThat(ensemble.keptOn(1)).containsExactly(1);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void anOnlyVoterThatWasMadeByHandDoesNotOverruleTheOthers(boolean byWeights) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();
-        assertThat(ensemble.site.reconfigure(3, ForkedEnsemble.THREE.withObserver(4)))
-                .isTrue();
-        ensemble.stop(1);
-        Machine machine = ensemble.site.scenario().machine(1);
-        EnsembleConfig all = machine.storedConfigurations().current();
-        EnsembleConfig alone = byWeights
-                ? RecoveredMembers.withOnlyWeight(machine.id(), all, 1)
-                : RecoveredMembers.withOnlyVoter(machine.id(), all, 1);
-        ensemble.site.setCutOff(1, true);
-        machine.disk().restartProcess();
-        machine.configFiles().write(alone);
-        machine.configFiles().open().save(Configurations.of(alone.withVersion(all.version())));
-        ensemble.serve(1);
-        ensemble.stop(1);
-        ensemble.site.configure(1, ForkedEnsemble.THREE);
-        ensemble.site.setCutOff(1, false);
-        ensemble.write(3, 2);
-
-        ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
-    }
-
     @Test
     void writesThatOtherSoftwareHasAddedToAForkAreItsOwn() {
         ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
@@ -408,22 +328,6 @@ final class LoneServerScenarioTest {
     }
 
     @Test
-    void anObserverDropsItsConfigurationWithItsHistory() {
-        Members one = new Members(List.of(3), List.of(4));
-        ForkedEnsemble ensemble = new ForkedEnsemble(true, ForkedEnsemble.THREE.withObserver(4)).begun();
-        assertThat(ensemble.site.reconfigure(3, one)).isTrue();
-        ensemble.stop(4);
-        ensemble.empty(1, 2, 3);
-        ensemble.site.configure(3, one);
-        ensemble.serve(3);
-        ensemble.write(3, 2);
-
-        ensemble.assertServe(Set.of(2), 3, 4);
-
-        assertThat(ensemble.keptOn(4)).contains(1);
-    }
-
-    @Test
     void theServerWithAllWritesIsAdvisedAsTheSurvivor() {
         ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
         ensemble.stop(3);
@@ -436,65 +340,20 @@ final class LoneServerScenarioTest {
         assertThat(ensemble.site.log()).contains("cause=ABSENT_VOTERS, servers=[1], survivor=3");
     }
 
-    /// All servers have stopped, and server 3 has then been made the only voter by hand.
-    private static ForkedEnsemble withServingSurvivor() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();
-        ensemble.stop(1, 2, 3);
-        ensemble.site.configure(3, Members.STANDALONE.withVoter(3));
-        ensemble.serve(3);
-        ensemble.write(3, 2);
-        return ensemble;
-    }
-
     @Test
-    void aServerThatIsConfiguredAnewJoinsASurvivorWithAllItsTxns() {
-        ForkedEnsemble ensemble = withServingSurvivor();
-        Members two = new Members(List.of(2, 3), List.of());
-        ensemble.site.configure(2, two);
+    void machinesFromOneTriedOutImageReportNoLostWrites() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        ensemble.runAlone(2);
+        ensemble.fill(ensemble.site.copy(2), 3);
+        ensemble.runAlone(1, 1);
+        ensemble.site.removeQuoratesFiles(1);
+        ensemble.serve(2, 3);
+        ensemble.site.scenario().client(2).closeSession();
+        ensemble.site.scenario().pass(1);
 
-        ensemble.assertServe(Set.of(1, 2), 2);
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
 
-        assertThat(ensemble.site.reconfigure(3, two)).isTrue();
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void returningServersElectNoSecondLeaderBesideSuchASurvivor(boolean keepsSurvivor) {
-        ForkedEnsemble ensemble = withServingSurvivor();
-
-        ensemble.assertWait(1);
-        ensemble.assertWait(1, 2);
-
-        assertThat(ensemble.site.log()).contains("1  ImpasseChanged[impasse=Impasse[cause=SERVES_ALONE");
-        if (keepsSurvivor) {
-            for (int server : List.of(1, 2)) {
-                ensemble.empty(server);
-                ensemble.assertServe(Set.of(1, 2), server);
-            }
-            assertThat(ensemble.site.reconfigure(3, ForkedEnsemble.THREE)).isTrue();
-        } else {
-            ensemble.site.scenario().faults().freeze(3, 600_000);
-            ensemble.site.scenario().pass(5);
-            ensemble.assertServe(Set.of(1), 1, 2);
-        }
-    }
-
-    @Test
-    void serversThatAreConfiguredAnewKeepWritesThatTheOnlyVoterLacks() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();
-        ensemble.stop(1);
-        ensemble.write(3, 2);
-        ensemble.stop(2, 3);
-        ensemble.site.configure(1, Members.STANDALONE.withVoter(1));
-        ensemble.serve(1);
-        ensemble.write(1, 3);
-        for (int server : List.of(2, 3)) {
-            ensemble.site.removeQuoratesFiles(server);
-            ensemble.site.configure(server, ForkedEnsemble.THREE);
-        }
-
-        ensemble.assertWait(2);
-        ensemble.assertServe(Set.of(1, 2), 2, 3);
+        assertThat(List.of(2, 3)).noneMatch(ensemble::reportsLostWrites);
     }
 
     @Test

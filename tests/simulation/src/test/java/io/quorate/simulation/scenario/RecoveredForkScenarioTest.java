@@ -6,8 +6,6 @@ import io.quorate.model.Zxid;
 import io.quorate.runtime.survivor.RestoredDirectory;
 import io.quorate.simulation.operator.Members;
 import io.quorate.simulation.operator.Site.Advice;
-import io.quorate.simulation.operator.Software;
-import io.quorate.storage.directory.DataDirectory;
 import io.quorate.tree.Tree;
 import java.util.List;
 import java.util.Set;
@@ -17,103 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// `quorate restore` and `quorate recover` on some of the servers. See `docs/decisions/restoring.md`.
-final class RestoreAndRecoverScenarioTest {
-
-    /// The backup has write 1, and the ensemble also has write 2.
-    private static IntConsumer backUpAndWrite(ForkedEnsemble ensemble) {
-        IntConsumer backup = ensemble.site.backUp(3);
-        ensemble.write(3, 2);
-        return backup;
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aRestoredMajorityIsServed(boolean reconfigurable) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
-        ensemble.fill(backUpAndWrite(ensemble), 1, 2);
-
-        ensemble.assertWait(1);
-        ensemble.assertServe(Set.of(1), 1, 2, 3);
-
-        assertThat(ensemble.keptOn(3)).contains(2);
-    }
-
-    @Test
-    void aRestoreIsServedAmongZooKeepers() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
-        ensemble.fill(backUpAndWrite(ensemble), 1, 2, 3);
-        ensemble.site.install(1, Software.ZOOKEEPER);
-
-        ensemble.assertServe(Set.of(1), 1, 2);
-        ensemble.assertServe(Set.of(1), 3);
-
-        assertThat(ensemble.site.log()).doesNotContain("is discarded");
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aRestoreServerByServerIsDiscarded(boolean reconfigurable) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
-        IntConsumer backup = backUpAndWrite(ensemble);
-
-        for (int server : List.of(1, 2, 3)) {
-            ensemble.fill(backup, server);
-            ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
-            assertThat(ensemble.site.log())
-                    .contains(server + "  Warning[message=The restore of this server is discarded");
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void anIntactServerBeatsARestoredAndAnEmptyOne(boolean reconfigurable) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
-        ensemble.fill(backUpAndWrite(ensemble), 1);
-        ensemble.empty(2);
-        ensemble.stop(3);
-
-        ensemble.assertWait(1, 2);
-        ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void differentRestoresWaitForARecovery(boolean reconfigurable) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
-        ensemble.fill(backUpAndWrite(ensemble), 1);
-        ensemble.fill(ensemble.site.backUp(3), 2);
-        ensemble.empty(3);
-
-        ensemble.assertWait(1, 2, 3);
-
-        assertThat(ensemble.site.adviceOf(3)).isEqualTo(new Advice.Recover(List.of(1, 2)));
-        ensemble.recover(1, true);
-        ensemble.assertServe(Set.of(1), 1, 2, 3);
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aBackupSeedsOneServerEvenIfTheOthersAreFirst(boolean reconfigurable) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
-        ensemble.fill(backUpAndWrite(ensemble), 1);
-        ensemble.empty(2, 3);
-        ensemble.serve(2, 3);
-
-        ensemble.assertServe(Set.of(1), 1, 2, 3);
-    }
-
-    @Test
-    void aRestoreOfAnEarlierReleaseWinsAndTheOthersKeepTheirFiles() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
-        ensemble.fill(backUpAndWrite(ensemble), 1);
-        ensemble.site.files(1).delete(DataDirectory.FORK::equals);
-        ensemble.stop(2);
-
-        ensemble.assertServe(Set.of(1), 1, 3);
-
-        assertThat(ensemble.keptOn(3)).contains(2);
-    }
+/// `quorate recover` on one of the servers. See `docs/decisions/restoring.md`.
+final class RecoveredForkScenarioTest {
 
     /// Only servers 2 and 3 have write 2. All servers are stopped.
     private static ForkedEnsemble withLostMajority(boolean reconfigurable) {
@@ -279,7 +182,7 @@ final class RestoreAndRecoverScenarioTest {
     @Test
     void aForgottenObserverDoesNotStopVotersThatWereRestoredAfterARecovery() {
         ForkedEnsemble ensemble = new ForkedEnsemble(false, ForkedEnsemble.THREE.withObserver(4)).begun();
-        IntConsumer backup = backUpAndWrite(ensemble);
+        IntConsumer backup = ensemble.backUpAndWrite();
         ensemble.stop(2, 3, 4);
         ensemble.recover(1, true);
         ensemble.serve(1, 2, 3, 4);
@@ -345,7 +248,7 @@ final class RestoreAndRecoverScenarioTest {
     @Test
     void restoredVotersReportOneThatStillHasTheMembersOfItsRecovery() {
         ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
-        IntConsumer backup = backUpAndWrite(ensemble);
+        IntConsumer backup = ensemble.backUpAndWrite();
         ensemble.stop(2, 3);
         ensemble.recover(1, false);
         ensemble.fill(backup, 1, 2, 3);
@@ -399,7 +302,7 @@ final class RestoreAndRecoverScenarioTest {
     @Test
     void anEmptyServerForgetsARecoveryThatARestoreHasReplaced() {
         ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
-        IntConsumer backup = backUpAndWrite(ensemble);
+        IntConsumer backup = ensemble.backUpAndWrite();
         ensemble.stop(2, 3);
         ensemble.recover(1, true);
         ensemble.serve(1, 2);
@@ -437,10 +340,10 @@ final class RestoreAndRecoverScenarioTest {
 
     /// Server 4 has run during the drill. With `reconfigurable`, it has also taken the recovered data.
     @ParameterizedTest
-    @CsvSource({"false,false", "false,true", "true,false", "true,true"})
-    void anObserverOfAnAbandonedDrillDoesNotStopTheMajority(boolean reconfigurable, boolean keepsDrill) {
-        Members members = ForkedEnsemble.THREE.withObserver(4);
-        int[] majority = {2, 3};
+    @CsvSource({"false,false,false", "false,false,true", "false,true,false", "true,false,false", "true,false,true"})
+    void aBystanderOfAnAbandonedDrillDoesNotStopTheMajority(boolean reconfigurable, boolean votes, boolean keepsDrill) {
+        Members members = votes ? ForkedEnsemble.THREE.withVoter(4).withVoter(5) : ForkedEnsemble.THREE.withObserver(4);
+        int[] majority = votes ? new int[] {2, 3, 5} : new int[] {2, 3};
         ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable, members);
         ensemble.serve(majority);
         ensemble.serve(1, 4);
@@ -461,23 +364,15 @@ final class RestoreAndRecoverScenarioTest {
             ensemble.assertServe(Set.of(1, 3), majority);
         }
         ensemble.empty(1);
-        ensemble.serve(1);
+        ensemble.start(1);
+        // While one of five voters is down, an admission can take twice initLimit.
+        assertThat(ensemble.site.holdsWithin(60_000, () -> ensemble.site.serves(1)))
+                .isTrue();
 
         ensemble.assertServe(Set.of(1, 3), 4);
 
         ensemble.stop(1, 2, 3, 4);
         ensemble.assertServe(Set.of(1, 3), 1, 2, 3, 4);
-    }
-
-    @Test
-    void aRestoredStandaloneServerGrowsAsSoonAsASecondRuns() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
-        IntConsumer backup = ensemble.site.backUp(3);
-        ensemble.empty(2, 3);
-        ensemble.fill(backup, 1);
-        ensemble.runAlone(1);
-
-        ensemble.assertServe(Set.of(1), 1, 2);
     }
 
     @Test
@@ -494,7 +389,7 @@ final class RestoreAndRecoverScenarioTest {
     @Test
     void anAbandonedRecoveryOfARestoreJoinsTheOtherRestores() {
         ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
-        ensemble.fill(backUpAndWrite(ensemble), 1, 2, 3);
+        ensemble.fill(ensemble.backUpAndWrite(), 1, 2, 3);
         ensemble.recover(1, true);
         ensemble.serve(2, 3);
 

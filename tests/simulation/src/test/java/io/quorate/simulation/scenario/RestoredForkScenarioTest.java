@@ -1,0 +1,116 @@
+package io.quorate.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.simulation.operator.Site.Advice;
+import io.quorate.simulation.operator.Software;
+import io.quorate.storage.directory.DataDirectory;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntConsumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// `quorate restore` on some of the servers. See `docs/decisions/restoring.md`.
+final class RestoredForkScenarioTest {
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestoredMajorityIsServed(boolean reconfigurable) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
+        ensemble.fill(ensemble.backUpAndWrite(), 1, 2);
+
+        ensemble.assertWait(1);
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
+
+        assertThat(ensemble.keptOn(3)).contains(2);
+    }
+
+    @Test
+    void aRestoreIsServedAmongZooKeepers() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ensemble.fill(ensemble.backUpAndWrite(), 1, 2, 3);
+        ensemble.site.install(1, Software.ZOOKEEPER);
+
+        ensemble.assertServe(Set.of(1), 1, 2);
+        ensemble.assertServe(Set.of(1), 3);
+
+        assertThat(ensemble.site.log()).doesNotContain("is discarded");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestoreServerByServerIsDiscarded(boolean reconfigurable) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
+        IntConsumer backup = ensemble.backUpAndWrite();
+
+        for (int server : List.of(1, 2, 3)) {
+            ensemble.fill(backup, server);
+            ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
+            assertThat(ensemble.site.log())
+                    .contains(server + "  Warning[message=The restore of this server is discarded");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anIntactServerBeatsARestoredAndAnEmptyOne(boolean reconfigurable) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
+        ensemble.fill(ensemble.backUpAndWrite(), 1);
+        ensemble.empty(2);
+        ensemble.stop(3);
+
+        ensemble.assertWait(1, 2);
+        ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void differentRestoresWaitForARecovery(boolean reconfigurable) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
+        ensemble.fill(ensemble.backUpAndWrite(), 1);
+        ensemble.fill(ensemble.site.backUp(3), 2);
+        ensemble.empty(3);
+
+        ensemble.assertWait(1, 2, 3);
+
+        assertThat(ensemble.site.adviceOf(3)).isEqualTo(new Advice.Recover(List.of(1, 2)));
+        ensemble.recover(1, true);
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBackupSeedsOneServerEvenIfTheOthersAreFirst(boolean reconfigurable) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
+        ensemble.fill(ensemble.backUpAndWrite(), 1);
+        ensemble.empty(2, 3);
+        ensemble.serve(2, 3);
+
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
+    }
+
+    @Test
+    void aRestoreOfAnEarlierReleaseWinsAndTheOthersKeepTheirFiles() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ensemble.fill(ensemble.backUpAndWrite(), 1);
+        ensemble.site.files(1).delete(DataDirectory.FORK::equals);
+        ensemble.stop(2);
+
+        ensemble.assertServe(Set.of(1), 1, 3);
+
+        assertThat(ensemble.keptOn(3)).contains(2);
+    }
+
+    @Test
+    void aRestoredStandaloneServerGrowsAsSoonAsASecondRuns() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        IntConsumer backup = ensemble.site.backUp(3);
+        ensemble.empty(2, 3);
+        ensemble.fill(backup, 1);
+        ensemble.runAlone(1);
+
+        ensemble.assertServe(Set.of(1), 1, 2);
+    }
+}

@@ -160,9 +160,11 @@ record ForkRules(Answer own) {
 
     /// Whether it defers to `other` also while that server is down. The operator stops a server to recover it.
     boolean awaits(Answer other) {
+        boolean isRival = fork().isOpenRecovery() || other.history().isForeignTo(own.history());
         return other.history().written()
                 && !covers(other)
-                && (fork().isOpenRecovery() ? defersTo(other) : hasEmptyBase() || other.hasOwnWrites());
+                && ((isRival && defersTo(other))
+                        || (!fork().isOpenRecovery() && (hasEmptyBase() || other.hasOwnWrites())));
     }
 
     private boolean isWorseThan(Answer other) {

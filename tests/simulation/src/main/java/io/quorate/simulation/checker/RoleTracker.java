@@ -47,6 +47,10 @@ final class RoleTracker implements SimulationListener {
 
     @Override
     public void stepped(ServerView server, Event event, List<Effect> effects) {
+        if (now.get(server.id()) == null) {
+            // A checker that begins with a recovery has not seen the running servers start.
+            now.put(server.id(), roleOf(server));
+        }
         Role role = now(server.id());
         before.put(server.id(), role);
         boolean mayHaveChanged = role.broadcasting() && !role.serving();
@@ -54,9 +58,13 @@ final class RoleTracker implements SimulationListener {
             mayHaveChanged |= effect instanceof Effect.StateChanged;
         }
         if (mayHaveChanged) {
-            Status status = server.status();
-            now.put(server.id(), new Role(status.state(), status.phase().equals(BROADCAST), status.serving()));
+            now.put(server.id(), roleOf(server));
         }
+    }
+
+    private static Role roleOf(ServerView server) {
+        Status status = server.status();
+        return new Role(status.state(), status.phase().equals(BROADCAST), status.serving());
     }
 
     Role now(ServerId server) {

@@ -146,7 +146,18 @@ public final class Joining {
 
     /// Whether this server joins as if it were empty. Its epochs would make the leader step down.
     public boolean joinsAsEmpty() {
-        return (forks.isOutvoted() && right.state() instanceof Abstaining) || isStrangerAheadOfLeader();
+        return (forks.isOutvoted() && right.state() instanceof Abstaining)
+                || isStrangerAheadOfLeader()
+                || wasInterruptedInDiscarding();
+    }
+
+    /// Whether a crash has left nothing of a discarded history but its accepted epoch.
+    private boolean wasInterruptedInDiscarding() {
+        return isSuperseded()
+                && history.currentEpoch() == 0
+                && !lineage.hasTxns()
+                && knowsItsLeader()
+                && election.vote().peerEpoch() < history.acceptedEpoch();
     }
 
     /// A leader raises its epoch only for members, and this server becomes one only after it has joined.

@@ -3,6 +3,7 @@ package io.quorate.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.simulation.operator.Site.Advice;
+import io.quorate.simulation.operator.Software;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -44,6 +45,24 @@ final class InterruptedForkScenarioTest {
                 1,
                 2,
                 3);
+    }
+
+    /// ZooKeeper does not raise its epoch for a learner that comes late, and a Quorate leader would step down.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDiscardedRestoreCausesNoElection(boolean amongZooKeepers) {
+        boolean isReached = true;
+        for (int operation = 1; isReached; operation += STRIDE) {
+            ForkedEnsemble ensemble = new ForkedEnsemble(false);
+            (amongZooKeepers ? ensemble.begunByZooKeeper() : ensemble.begun()).fill(ensemble.site.backUp(3), 1);
+            ensemble.site.install(1, Software.QUORATE);
+            long epoch = ensemble.epoch(3);
+            isReached = ensemble.site.startAndCutPowerIn(1, operation);
+
+            ensemble.assertServe(Set.of(1), 1, 2, 3);
+
+            assertThat(ensemble.epoch(3)).as("after operation %d", operation).isEqualTo(epoch);
+        }
     }
 
     @ParameterizedTest

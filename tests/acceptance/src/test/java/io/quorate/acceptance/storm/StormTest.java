@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.ApacheReader;
 import io.quorate.acceptance.harness.ApacheReader.Restored;
+import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Fault;
 import io.quorate.acceptance.harness.Member;
@@ -12,7 +13,10 @@ import io.quorate.model.Zxid;
 import io.quorate.simulation.history.HistoryChecker;
 import io.quorate.simulation.reference.Reference;
 import io.quorate.simulation.reference.State;
+import io.quorate.simulation.report.InvariantViolation;
 import io.quorate.simulation.world.RandomStreams;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -95,7 +99,17 @@ final class StormTest extends OnTestbed {
         txns.collectAll(ensemble.members());
 
         var reference = new Reference();
-        HistoryChecker histories = txns.verify(clients.notes().entries(), reference);
+        HistoryChecker histories;
+        try {
+            histories = txns.verify(clients.notes().entries(), reference);
+        } catch (InvariantViolation e) {
+            // The seed does not repeat the timing, so this is the only record of the failure.
+            Path kept = Archive.TARGET.resolve("storm-" + seed + ".txt");
+            Files.write(
+                    kept,
+                    clients.notes().entries().stream().map(String::valueOf).toList());
+            throw new AssertionError("The clients' history is in " + kept, e);
+        }
         for (Member member : ensemble.members()) {
             assertMatchesReference(member, reference);
         }

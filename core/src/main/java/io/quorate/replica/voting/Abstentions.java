@@ -174,11 +174,15 @@ record Abstentions(
         boolean hasOtherFork = theirReport.fork() != null
                 && fork.current().firstEpoch() > theirs.epoch()
                 && fork.current().name() != theirReport.forkOrNone().name();
+        // A new connection first brings the sender's last notification, which may be from before the first write.
+        boolean mayBeWritten = theirs.written()
+                || (own.origin().historyId() != 0
+                        && own.origin().historyId() == theirs.origin().historyId());
         // Only an epoch from before this server's start is older than all notifications.
         return !marks.hasSynchronized()
                 && membership.configurations().isVoter(self)
                 && own.written()
-                && theirs.written()
+                && mayBeWritten
                 && !theirs.isForeignTo(own)
                 && reports.recoveredEpoch() <= theirs.epoch()
                 && (hasOtherZnodes || hasOtherFork || marks.isLastEpochOfOtherVoters())

@@ -203,6 +203,32 @@ final class LoneServerScenarioTest {
         assertThat(ensemble.site.adviceOf(1)).isEqualTo(new Advice.GiveUpOneSide(List.of(1)));
     }
 
+    /// The first notifications for it are the last ones from its former time, which show no write.
+    @Test
+    void aVoterThatLeftBeforeTheFirstWriteAlsoWaits() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        ensemble.serve(2, 3);
+        ensemble.serve(1);
+        ensemble.site.scenario().client(3).closeSession();
+        ensemble.site.scenario().pass(5);
+        ensemble.stop(1);
+        ensemble.site.scenario().isolate(2, 3);
+        List.of(1, 4).forEach(server -> ensemble.site.configure(server, new Members(List.of(1, 4), List.of())));
+        ensemble.serve(1, 4);
+        ensemble.write(1, 2);
+        ensemble.stop(1, 4);
+        ensemble.site.configure(1, ForkedEnsemble.THREE);
+        ensemble.write(3, 1);
+        ensemble.start(1);
+        ensemble.site.scenario().pass(3);
+        ensemble.site.scenario().heal();
+
+        ensemble.assertWait(1);
+
+        ensemble.assertServe(Set.of(1), 2, 3);
+        assertThat(ensemble.epoch(3)).isOne();
+    }
+
     @Test
     void aMachineWithTheHigherEpochOfAnotherEnsembleCanBeAdded() {
         ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();

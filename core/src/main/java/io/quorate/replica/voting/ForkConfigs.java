@@ -172,15 +172,21 @@ public final class ForkConfigs {
     }
 
     /// Whether a leader has a lower version, and would reject this server for ever. This server's version must be
-    /// from the start of an earlier epoch, or belong to a history that it gives up.
+    /// from the start of an earlier epoch, or belong to a history that it gives up. An observer also gives way to a
+    /// quorum that has gone back behind that start.
     private boolean isSkippedBy(ServerId from, ElectionNotification leaders) {
         Zxid version = new Zxid(membership.config().version());
-        boolean isEarlierStart =
-                version.isEpochStart() && version.epoch() > 1 && leaders.vote().peerEpoch() > version.epoch();
+        long leadersEpoch = leaders.vote().peerEpoch();
+        boolean isSkippedStart = version.isEpochStart()
+                && version.epoch() > 1
+                && (leadersEpoch > version.epoch()
+                        || (leadersEpoch < version.epoch()
+                                && membership.isObserver()
+                                && membership.config().isQuorum(peers.sideOf(from))));
         if (leaders.state() != ServerState.LEADING
                 || leaders.report().fork() == null
                 || (leaders.report().forkOrNone().open() && !membership.config().isQuorum(List.of(from)))
-                || !(isEarlierStart || hasYieldedTo.test(leaders.report()))) {
+                || !(isSkippedStart || hasYieldedTo.test(leaders.report()))) {
             return false;
         }
         EnsembleConfig theirs = membership.tryParse(leaders.config());

@@ -239,7 +239,8 @@ public final class ForkElection {
                 && peers.departedVoters().noneMatch(rules::awaits)) {
             peers.voters(peer -> !side.contains(peer.answer().voter())
                             && (peer.state() == ServerState.LOOKING || side.contains(peer.leader()))
-                            && rules.mayBeElectedBy(peer.answer()))
+                            && rules.mayBeElectedBy(peer.answer())
+                            && others.stream().noneMatch(rival -> rules.losesElectorTo(rival, peer.answer())))
                     .forEach(other -> side.add(other.voter()));
         }
         return membership.configurations().isQuorum(side);

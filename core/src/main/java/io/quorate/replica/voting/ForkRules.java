@@ -150,6 +150,12 @@ record ForkRules(Answer own) {
                 && (isEmpty || !other.history().isForeignTo(own.history()));
     }
 
+    /// Whether `elector` is a fork that has ended on `rival`. It then votes for that server, which may not elect
+    /// this fork.
+    boolean losesElectorTo(Answer rival, Answer elector) {
+        return elector.fork().open() && new ForkRules(elector).isEndedOn(rival) && !mayBeElectedBy(rival);
+    }
+
     /// Whether the fork should leave the election to `other`, even if enough other servers could elect it.
     boolean defersTo(Answer other) {
         if (fork().isOpenRecovery()) {

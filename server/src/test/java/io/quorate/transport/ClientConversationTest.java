@@ -20,6 +20,7 @@ import io.quorate.replica.Event;
 import io.quorate.transport.clients.TransportSettings;
 import io.quorate.transport.clients.statistics.Connections;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +42,49 @@ final class ClientConversationTest extends ClientPortFixture {
         assertThat(client.readXid()).isEqualTo(1);
         assertThat(client.readXid()).isEqualTo(2);
         assertThat(client.readXid()).isEqualTo(3);
+    }
+
+    /// The replica answers credentials at once, also while earlier writes are in flight.
+    @Test
+    void aReplyThatOvertakesOthersLosesNone() throws Exception {
+        start(TestLimits.of());
+        Session client = session();
+        var delete = new Request.Delete("/a", -1);
+        var deleted = new Response.Result(OpCode.DELETE, ErrorCode.OK, new Response.Empty());
+        client.submit(1, new Request.Multi(OpCode.MULTI, List.of(delete, delete)));
+        client.submit(
+                2, new Request.Multi(OpCode.MULTI_READ, List.of(new Request.Watchable(OpCode.GET_DATA, "/a", false))));
+        client.submit(-4, new Request.Auth(0, "digest", new byte[1]));
+
+        send(client.id, pong(-4));
+        assertThat(client.readXid()).isEqualTo(-4);
+        send(
+                client.id,
+                new ServerMessage.Reply(1, new Zxid(1), ErrorCode.OK, new Response.Multi(List.of(deleted, deleted))));
+        send(client.id, pong(2));
+
+        assertThat(client.readXid()).isEqualTo(1);
+        assertThat(client.readXid()).isEqualTo(2);
+    }
+
+    @Test
+    void aFailedDeliveryClosesOnlyItsOwnConnection() throws Exception {
+        start(TestLimits.of("slowRequestMillis=1"));
+        Session failing = session();
+        Session other = session();
+        listener.setSlowRequestListener(_ -> {
+            throw new IllegalStateException("planted");
+        });
+        failing.submit(1, PING);
+        long submittedNanos = System.nanoTime();
+        Eventually.holds("the request is slow", () -> System.nanoTime() - submittedNanos > 1_000_000);
+
+        listener.send(failing.id, pong(1));
+        send(other.id, new ServerMessage.Notification(EventType.DELETED, "/a", new Zxid(5)));
+        send(other.id, pong(2));
+
+        assertThat(other.readXid()).isEqualTo(ClientCodec.NOTIFICATION_XID);
+        assertThat(failing.isClosedSilently()).isTrue();
     }
 
     @Test

@@ -376,6 +376,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private void onMessage(ServerMessage message, long bytes, long repliedNanos, long nowNanos) {
         switch (message) {
             case ServerMessage.Reply reply -> {
+                traffic.moveToFront(reply.xid());
                 limits.onReply(traffic.oldestBytes(), bytes);
                 onReply(reply, repliedNanos, nowNanos);
             }

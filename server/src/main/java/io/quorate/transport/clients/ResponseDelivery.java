@@ -2,6 +2,7 @@ package io.quorate.transport.clients;
 
 import io.netty.channel.EventLoop;
 import io.quorate.transport.EventLoops;
+import io.quorate.transport.clients.statistics.CloseReason;
 import io.quorate.transport.clients.statistics.LoopTraffic;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,8 +63,13 @@ final class ResponseDelivery {
             // Read the clock for each batch: a newer batch may answer requests that arrived after the last reading.
             long now = System.nanoTime();
             for (ResponseBatch delivered : batch) {
-                delivered.connection().accept(delivered, now);
-                recipients.add(delivered.connection());
+                try {
+                    delivered.connection().accept(delivered, now);
+                    recipients.add(delivered.connection());
+                } catch (RuntimeException | OutOfMemoryError e) {
+                    // Later messages must not follow a gap, and the other connections must still get theirs.
+                    delivered.connection().close(CloseReason.FAILURE, e.toString());
+                }
             }
         }
         // A connection with several batches writes them all in its first call.

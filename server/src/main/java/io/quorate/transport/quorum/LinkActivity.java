@@ -45,7 +45,10 @@ final class LinkActivity extends ChannelOutboundHandlerAdapter {
     }
 
     private void onWritten(ChannelFuture written) {
-        if (written.isSuccess() && (streaming || !flushing)) {
+        if (!written.isSuccess()) {
+            // Netty keeps the channel open if it has no direct memory for a write. Later packets would follow a gap.
+            var unused = written.channel().close();
+        } else if (streaming || !flushing) {
             reportProgress();
         }
     }

@@ -15,12 +15,14 @@ public final class ConnectionTraffic {
     /// A larger ring is shrunk when no request is outstanding.
     private static final int KEPT_REQUESTS = 64;
 
-    /// A ring with the decode time of each outstanding request, oldest first. Replies are in request order, so
-    /// the oldest is answered next. It starts with one slot, as most connections are idle.
+    /// A ring with the decode time of each outstanding request, oldest first. It starts with one
+    /// slot, as most connections are idle.
     private long[] startedNanos = new long[1];
 
     /// The size of each request, at the same ring index.
     private int[] sizes = new int[1];
+
+    private int[] xids = new int[1];
 
     /// The requests, at the same ring index.
     private @Nullable Request[] requests = new Request[1];
@@ -50,10 +52,7 @@ public final class ConnectionTraffic {
         if (outstanding == startedNanos.length) {
             grow();
         }
-        int last = slot(outstanding);
-        startedNanos[last] = nowNanos;
-        sizes[last] = bytes;
-        requests[last] = request;
+        put(slot(outstanding), request, xid, bytes, nowNanos);
         outstanding++;
     }
 
@@ -65,6 +64,33 @@ public final class ConnectionTraffic {
     /// Counts a watch notification.
     public void onNotification() {
         sent++;
+    }
+
+    /// Makes the request with this xid the oldest. The reply to credentials or to a ping can overtake others.
+    public void moveToFront(int xid) {
+        int distance = 0;
+        while (distance < outstanding && xids[slot(distance)] != xid) {
+            distance++;
+        }
+        for (int i = distance < outstanding ? distance : 0; i > 0; i--) {
+            swap(slot(i), slot(i - 1));
+        }
+    }
+
+    private void swap(int a, int b) {
+        long nanos = startedNanos[a];
+        int size = sizes[a];
+        int xid = xids[a];
+        Request request = requests[a];
+        put(a, requests[b], xids[b], sizes[b], startedNanos[b]);
+        put(b, request, xid, size, nanos);
+    }
+
+    private void put(int slot, @Nullable Request request, int xid, int bytes, long nanos) {
+        startedNanos[slot] = nanos;
+        sizes[slot] = bytes;
+        xids[slot] = xid;
+        requests[slot] = request;
     }
 
     /// Records the reply to the oldest outstanding request, and returns its latency in nanoseconds.
@@ -82,6 +108,7 @@ public final class ConnectionTraffic {
         if (outstanding == 0 && startedNanos.length > KEPT_REQUESTS) {
             startedNanos = new long[1];
             sizes = new int[1];
+            xids = new int[1];
             requests = new Request[1];
             oldest = 0;
         }
@@ -156,15 +183,18 @@ public final class ConnectionTraffic {
 
     private void grow() {
         int[] largerSizes = Arrays.copyOf(outstandingBytes(), sizes.length * 2);
+        int[] largerXids = new int[xids.length * 2];
         long[] larger = new long[startedNanos.length * 2];
         @Nullable Request[] largerRequests = new Request[requests.length * 2];
         for (int i = 0; i < outstanding; i++) {
+            largerXids[i] = xids[slot(i)];
             larger[i] = startedNanos[slot(i)];
             largerRequests[i] = requests[slot(i)];
         }
         startedNanos = larger;
         requests = largerRequests;
         sizes = largerSizes;
+        xids = largerXids;
         oldest = 0;
     }
 }

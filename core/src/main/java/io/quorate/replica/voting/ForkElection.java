@@ -231,7 +231,9 @@ public final class ForkElection {
     private boolean hasElectors(ForkRules rules, List<Answer> others) {
         List<ServerId> side = new ArrayList<>(List.of(self));
         if (Stream.concat(others.stream(), peers.departedVoters()).noneMatch(rules::mayBeStaleCopyOf)) {
-            peers.voters(peer -> rules.covers(peer.answer()) && !servesWithOtherMembers(peer))
+            peers.voters(peer -> rules.covers(peer.answer())
+                            && !peer.answer().abstainsAsOlderCopy()
+                            && !servesWithOtherMembers(peer))
                     .forEach(other -> side.add(other.voter()));
         }
         if (countsOtherServers()

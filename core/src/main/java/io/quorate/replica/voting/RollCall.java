@@ -51,6 +51,11 @@ final class RollCall {
             return fork().open() && fork().written();
         }
 
+        /// A fork also abstains while it looks for electors, but an older copy does not come round.
+        boolean abstainsAsOlderCopy() {
+            return report.rejoining() && report.outdated();
+        }
+
         private boolean isAbandoned() {
             return history.epoch() < report.recoveredEpoch();
         }

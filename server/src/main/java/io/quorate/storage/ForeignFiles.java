@@ -9,7 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /// Files that the server may read but not write, such as those that a start as root has left. ZooKeeper runs with
-/// them, because it changes no file in place.
+/// them, because it begins a new log at each start, and replaces its epoch files.
 public final class ForeignFiles {
     /// A start deletes the files with this prefix.
     public static final String UNFINISHED_PREFIX = "unfinished-";

@@ -27,6 +27,9 @@ public final class Membership {
     /// Bounds the memory, because a peer can send any text.
     private static final int MAX_COMPARED_TEXTS = 16;
 
+    /// The lowest version that is saved.
+    private static final long FORGOTTEN_VERSION = 1;
+
     private final Settings settings;
     private final History history;
     private final Election election;
@@ -221,9 +224,14 @@ public final class Membership {
         }
     }
 
-    /// Keeps the members, with the lowest version that is saved, so that any leader's configuration replaces them.
+    /// Whether a leader has given `config` a version, which has not been forgotten since.
+    public static boolean hasVersion(EnsembleConfig config) {
+        return config.version() > FORGOTTEN_VERSION;
+    }
+
+    /// Keeps the members until any leader's configuration replaces them.
     public void forgetVersion() {
-        update(Configurations.of(config().withVersion(1)));
+        update(Configurations.of(config().withVersion(FORGOTTEN_VERSION)));
     }
 
     /// The tree with which this server started says nothing about the ensemble's members.

@@ -31,7 +31,8 @@ public final class ForkConfigs {
     private final Predicate<PeerReport> hasYieldedTo;
     private final long firstVersion;
 
-    /// A version that a notification has shown to be void. Another server may still send it.
+    /// A version that a notification has shown to be void. Another server may still send it. If a quorum
+    /// serves with it, that notification was outdated.
     private long refutedVersion;
 
     /// @param hasYieldedTo whether this server has given up its history for the one in that report
@@ -59,24 +60,26 @@ public final class ForkConfigs {
 
     /// Whether this server sends its configuration without a version.
     public boolean hidesVersion() {
-        return isOrphaned()
+        return (membership.isReconfigurable() && !Membership.hasVersion(membership.config()))
+                || isOrphaned()
                 || ((forks.isUndecided() || followsEditedList()) && isMadeBy(fork.current(), membership.config()));
     }
 
     /// Whether another server has run with a list of only itself. The operator may have corrected it there.
     private boolean followsEditedList() {
+        return fork.isOpen() && hasEditedList();
+    }
+
+    private boolean hasEditedList() {
         EnsembleConfig config = membership.config();
-        return fork.isOpen()
-                && config.members().size() == 1
-                && config.member(self) == null
-                && new Zxid(config.version()).isEpochStart();
+        return config.members().size() == 1 && config.member(self) == null && new Zxid(config.version()).isEpochStart();
     }
 
     /// Whether the configuration is from the start of an epoch that the data directory has never reached. The
     /// configuration files of a recovery stay when the operator gives up its data.
     private boolean isOrphaned() {
         Zxid version = new Zxid(membership.config().version());
-        long reached = version.epoch() < reports.recoveredEpoch()
+        long reached = version.epoch() < reports.recoveredEpoch() || hasEditedList()
                 ? history.currentEpoch()
                 : Math.max(history.acceptedEpoch(), reports.recoveredEpoch());
         return version.isEpochStart() && version.epoch() > reached;
@@ -85,7 +88,7 @@ public final class ForkConfigs {
     /// Whether this server may adopt a newer configuration from that notification.
     public boolean accepts(ServerId from, ElectionNotification notification) {
         EnsembleConfig offered = refutedVersion == 0 ? null : membership.tryParse(notification.config());
-        if (offered != null && offered.version() == refutedVersion) {
+        if (offered != null && offered.version() == refutedVersion && !speaksForLeader(from, notification)) {
             return false;
         }
         Fork theirs = notification.report().forkOrNone();
@@ -102,6 +105,18 @@ public final class ForkConfigs {
                 || membership.config().isQuorum(List.of(from))
                 || hasMissed(theirs, config)
                 || (theirs.kind() != Fork.Kind.RECOVERY && forks.isNewTo(from, notification.report()));
+    }
+
+    /// A follower may have another version than its leader, and counts only if this server cannot ask that leader.
+    private boolean speaksForLeader(ServerId from, ElectionNotification notification) {
+        ServerId leader = notification.vote().leader();
+        return isFromServingQuorum(notification)
+                && (leader.equals(from) || !membership.configurations().isVoter(leader));
+    }
+
+    private boolean isFromServingQuorum(ElectionNotification notification) {
+        return notification.state() != ServerState.LOOKING
+                && membership.config().isQuorum(peers.sideOf(notification.vote().leader()));
     }
 
     /// Whether a copy of this fork has made that configuration, and lacks this server's writes.
@@ -163,56 +178,72 @@ public final class ForkConfigs {
         long version = membership.config().version();
         if (isOrphaned() && refutesWeights(from, notification)) {
             onLeadersConfig(notification.config());
-        } else if (isSkippedBy(from, notification)
-                || isLeftOver(from, notification)
-                || isAbandonedBy(from, notification)) {
+        } else if (yieldsToLowerVersion(notification) || isAbandonedBy(from, notification)) {
             membership.forgetVersion();
         }
         refutedVersion = membership.config().version() < version ? version : refutedVersion;
     }
 
-    /// Whether a leader has a lower version, and would reject this server for ever. This server's version must be
-    /// from the start of an earlier epoch, or belong to a history that it gives up. An observer also gives way to a
-    /// quorum that has gone back behind that start.
-    private boolean isSkippedBy(ServerId from, ElectionNotification leaders) {
-        Zxid version = new Zxid(membership.config().version());
-        long leadersEpoch = leaders.vote().peerEpoch();
-        boolean isSkippedStart = version.isEpochStart()
-                && version.epoch() > 1
-                && (leadersEpoch > version.epoch()
-                        || (leadersEpoch < version.epoch()
-                                && membership.isObserver()
-                                && membership.config().isQuorum(peers.sideOf(from))));
-        if (leaders.state() != ServerState.LEADING
-                || leaders.report().fork() == null
-                || (leaders.report().forkOrNone().open() && !membership.config().isQuorum(List.of(from)))
-                || !(isSkippedStart || hasYieldedTo.test(leaders.report()))) {
+    /// Whether a leader has a lower version, and this server's version is of no use. That leader would
+    /// reject this server for ever.
+    private boolean yieldsToLowerVersion(ElectionNotification notification) {
+        EnsembleConfig theirs =
+                notification.state() == ServerState.LEADING ? membership.tryParse(notification.config()) : null;
+        if (theirs == null
+                || !Membership.hasVersion(theirs)
+                || theirs.version() >= membership.config().version()) {
             return false;
         }
-        EnsembleConfig theirs = membership.tryParse(leaders.config());
-        return theirs != null && theirs.version() > 1 && theirs.version() < version.value();
+        return isAheadOfQuorum(notification, theirs) || isSkippedBy(notification) || isLeftOver(notification, theirs);
     }
 
-    /// Whether this server has started with a version whose txn it lacks, and a quorum of these very members follows a
-    /// leader with a lower version. The configuration files have then outlasted their data.
-    private boolean isLeftOver(ServerId from, ElectionNotification leaders) {
+    /// Whether a quorum has gone back behind the epoch of this server's version. A voter gives up only a version that
+    /// has changed nothing.
+    private boolean isAheadOfQuorum(ElectionNotification notification, EnsembleConfig theirs) {
+        EnsembleConfig own = membership.config();
+        Zxid version = new Zxid(own.version());
+        boolean mayYield = membership.isObserver()
+                ? version.isEpochStart()
+                        || notification.report().forkOrNone().name()
+                                != fork.current().name()
+                : version.isEpochStart() && own.equals(theirs.withVersion(own.version()));
+        return mayYield
+                && notification.vote().peerEpoch() < version.epoch()
+                && isInSharedHistory(notification)
+                && isFromServingQuorum(notification);
+    }
+
+    /// Whether this server's version is from the start of an earlier epoch, or of a history that it gives up.
+    private boolean isSkippedBy(ElectionNotification leaders) {
+        Zxid version = new Zxid(membership.config().version());
+        boolean isEarlierStart =
+                version.isEpochStart() && version.epoch() > 1 && leaders.vote().peerEpoch() > version.epoch();
+        return isInSharedHistory(leaders) && (isEarlierStart || hasYieldedTo.test(leaders.report()));
+    }
+
+    /// The fork of a leader that needs no other voter counts too.
+    private boolean isInSharedHistory(ElectionNotification notification) {
+        Fork theirs = notification.report().fork();
+        return theirs != null
+                && (!theirs.open()
+                        || membership
+                                .config()
+                                .isQuorum(List.of(notification.vote().leader())));
+    }
+
+    /// Whether this server has started with a version whose txn it lacks, and a quorum of these very members follows
+    /// the leader. The configuration files have then outlasted their data.
+    private boolean isLeftOver(ElectionNotification leaders, EnsembleConfig theirs) {
         EnsembleConfig own = membership.config();
         Zxid version = new Zxid(own.version());
         // A leader that has the txn may merely not have activated it yet.
         boolean isVoid = history.currentEpoch() == 0
                 || fork.isOpen()
                 || version.epoch() > leaders.vote().peerEpoch();
-        if (leaders.state() != ServerState.LEADING
-                || own.version() != firstVersion
-                || version.isAtMost(history.lastLogged())
-                || !isVoid
-                || !own.isQuorum(peers.sideOf(from))) {
-            return false;
-        }
-        EnsembleConfig theirs = membership.tryParse(leaders.config());
-        return theirs != null
-                && theirs.version() > 1
-                && theirs.version() < own.version()
+        return own.version() == firstVersion
+                && version.isAfter(history.lastLogged())
+                && isVoid
+                && isFromServingQuorum(leaders)
                 && theirs.members().containsKey(self);
     }
 

@@ -32,7 +32,7 @@ final class Synchronizing extends Establishing {
     public void enter() {
         restartStepLimit();
         Membership membership = context.membership();
-        if (membership.configurations().newest().version() == 0) {
+        if (!Membership.hasVersion(membership.configurations().newest())) {
             // The first epoch gives the configuration a version, so that later ones can be compared with it.
             long version = Zxid.startOf(leadership.discovery.epoch()).value();
             membership.propose(membership.config().withVersion(version));

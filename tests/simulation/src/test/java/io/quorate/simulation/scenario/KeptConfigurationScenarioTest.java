@@ -67,6 +67,25 @@ final class KeptConfigurationScenarioTest {
         assertReconfigTakesEffect(3, Set.of(2));
     }
 
+    @Test
+    void aVoterIsNotRejectedForALaterVersionOfTheSameMembers() {
+        List<IntConsumer> copies = THREE.all().stream().map(site::copy).toList();
+        for (int i = 0; i < 3; i++) {
+            ensemble.stop(1, 2, 3);
+            THREE.all().forEach(server -> site.configure(server, THREE));
+            ensemble.serve(1, 2, 3);
+        }
+        site.setCutOff(1, true);
+        for (int server : List.of(2, 3)) {
+            ensemble.fill(copies.get(server - 1), server);
+            site.configure(server, THREE);
+        }
+        ensemble.serve(2, 3);
+
+        site.setCutOff(1, false);
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
+    }
+
     /// Two empty servers may have begun by mistake, and must not outrank the third by their epoch.
     @Test
     void onlyAValidReconfigRaisesTheEpoch() {

@@ -2,6 +2,7 @@ package io.quorate.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.runtime.survivor.RecoveredMembers;
 import io.quorate.simulation.operator.Members;
 import io.quorate.simulation.world.Machine;
@@ -64,6 +65,26 @@ final class OnlyVoterScenarioTest {
         ensemble.serve(2, 3);
 
         assertThat(ensemble.site.scenario().status(3).config().voters()).isEqualTo(3);
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
+    }
+
+    @Test
+    void anEditedListDoesNotSpreadThroughAServerThatFailedToJoinIt() {
+        ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();
+        ensemble.stop(1, 3);
+        ensemble.empty(2);
+        ensemble.site.configure(3, Members.STANDALONE.withVoter(3));
+        ensemble.serve(3);
+        Scenario scenario = ensemble.site.scenario();
+        ensemble.site.configure(2, ForkedEnsemble.THREE);
+        scenario.killBefore(2, Match.sends(PeerMessage.AckEpoch.class));
+        ensemble.assertWait(2);
+        ensemble.stop(2, 3);
+
+        ensemble.assertWait(1, 2);
+
+        assertThat(scenario.status(1).config().voters()).isEqualTo(3);
+        ensemble.site.configure(3, ForkedEnsemble.THREE);
         ensemble.assertServe(Set.of(1), 1, 2, 3);
     }
 

@@ -141,6 +141,12 @@ public final class ForkElection {
 
     /// Derives this server's vote from the last notifications.
     void review() {
+        if (fork.current().isOpenRecovery()
+                && !peers.voters(peer -> rules().isCopyOfForkEndedOn(peer.answer()))
+                        .isEmpty()) {
+            // The recovery has had its effect, and must not overrule the writes since then.
+            fork.set(fork.current().withoutBase());
+        }
         isOutvoted = fork.isOpen()
                 && !isQuorumAlone()
                 && (hasRivalQuorum(rules()) || (hidesRecovery() && recoveries.leader() != null));

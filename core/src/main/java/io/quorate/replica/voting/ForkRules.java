@@ -135,6 +135,11 @@ record ForkRules(Answer own) {
                 && (other.fork().name() != 0 || other.history().epoch() > fork().lastEpoch());
     }
 
+    /// Whether a quorum has continued this fork on `other`, while this server has run alone again.
+    boolean isCopyOfForkEndedOn(Answer other) {
+        return other.fork().name() == fork().name() && !fork().isSharedBy(other.fork());
+    }
+
     /// Whether `other` loses nothing by electing this fork, or only what a recovery has given up.
     boolean mayBeElectedBy(Answer other) {
         boolean isCovered = !other.shared().isBeyond(own.shared());

@@ -48,6 +48,34 @@ final class RecoveredForkScenarioTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    void aCopyOfAFinishedRecoveryOverrulesNoServer(boolean othersServe) {
+        ForkedEnsemble ensemble = withLostMajority(false);
+        ensemble.recover(1, false);
+        ensemble.serve(1);
+        IntConsumer copy = ensemble.site.copy(1);
+        ensemble.stop(1);
+        ensemble.site.configure(1, ForkedEnsemble.THREE);
+        ensemble.serve(1, 2);
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
+        ensemble.write(3, 3);
+        ensemble.fill(copy, 1);
+        ensemble.site.setCutOff(1, true);
+        ensemble.site.configure(1, new Members(List.of(1), List.of(2, 3)));
+        for (int i = 0; i < 5; i++) {
+            ensemble.serve(1);
+            ensemble.stop(1);
+        }
+        ensemble.site.configure(1, ForkedEnsemble.THREE);
+        ensemble.site.setCutOff(1, false);
+        if (!othersServe) {
+            ensemble.stop(2, 3);
+        }
+
+        ensemble.assertServe(Set.of(1, 3), 1, 2, 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     void oneLostServerElectsARecoveryThatKeepsItsMembers(boolean isEmpty) {
         ForkedEnsemble ensemble = withLostMajority(true);
         ensemble.recover(1, true);

@@ -96,8 +96,14 @@ public sealed interface Effect {
 
     record SaveEpochs(long acceptedEpoch, long currentEpoch) implements StorageCommand {}
 
-    /// Truncate the log after `zxid`, discard newer snapshots, and reload the state.
-    record TruncateLog(Zxid zxid) implements StorageCommand {}
+    /// Truncate the log after `zxid`, and discard newer snapshots.
+    ///
+    /// @param result the state at `zxid`; null if storage must load it
+    record TruncateLog(Zxid zxid, Event.@Nullable LogTruncated result) implements StorageCommand {
+        public TruncateLog(Zxid zxid) {
+            this(zxid, null);
+        }
+    }
 
     /// Persist the configurations, and use their peer addresses from now on. There is no completion event: a
     /// later command never becomes durable before this one.

@@ -9,7 +9,8 @@ import java.util.concurrent.TimeUnit;
 /// @param leaderTimeoutMillis the shortest silence after which a leader is replaced, and the shortest stall of its
 /// disk after which it may hand over; with 0, only `syncLimit` applies
 public record FailoverSettings(int maxHoldMillis, int leaderTimeoutMillis) {
-    public static final FailoverSettings DEFAULT = new FailoverSettings(5000, 800);
+    /// With the `syncLimit` of the sample configuration.
+    public static final FailoverSettings DEFAULT = new FailoverSettings(10_000, 800);
 
     /// ZooKeeper's behavior.
     public static final FailoverSettings OFF = new FailoverSettings(0, 0);

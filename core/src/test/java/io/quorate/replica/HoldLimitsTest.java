@@ -47,10 +47,11 @@ class HoldLimitsTest {
         ensemble.kill(2, 3);
 
         assertThat(ensemble.passUntil(() -> !hasty.isConnected())).isEqualTo(4000);
-        assertThat(ensemble.passUntil(() -> !patient.isConnected())).isEqualTo(1000);
+        assertThat(ensemble.passUntil(() -> !patient.isConnected())).isEqualTo(6000);
         assertThat(patient.closedBecause).isEqualTo("no leader was found in time");
         assertThat(ensemble.status(1).holding()).isFalse();
-        assertThat(ensemble.reportsOf(1, Effect.HoldEnded.class)).containsExactly(new Effect.HoldEnded(5000, 0, 2, 0));
+        assertThat(ensemble.reportsOf(1, Effect.HoldEnded.class))
+                .containsExactly(new Effect.HoldEnded(10_000, 0, 2, 0));
     }
 
     /// The silence before the server notices the loss counts, on a follower and on the leader.

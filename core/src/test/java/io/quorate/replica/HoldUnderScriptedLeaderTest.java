@@ -186,6 +186,8 @@ class HoldUnderScriptedLeaderTest {
 
     @Test
     void syncThatArrivesAfterTheDeadlineStillOpensTheServer() {
+        // Shorter than `syncLimit`, for which the server waits for the leader.
+        ensemble.failover = new FailoverSettings(5000, 800);
         TestClient client = begin();
         leader.breakLinkAndLead(1);
         ensemble.passUntil(() -> !client.isConnected());

@@ -264,6 +264,16 @@ class SessionConfirmationTest {
     }
 
     @Test
+    void aLeaderStaysWhileNoServerCouldConnectToAnother() {
+        LongStream.of(1, 2, 3).forEach(id -> ensemble.server(id).post(new Event.ReconnectsChecked(true)));
+
+        pause(3, 5000);
+        ensemble.settle();
+
+        assertThat(ensemble.status(3).state()).isEqualTo(ServerState.LEADING);
+    }
+
+    @Test
     void aReplacedLeaderStepsDownWhenItWakes() {
 
         pause(3, 900);

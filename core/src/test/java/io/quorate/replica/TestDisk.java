@@ -258,7 +258,7 @@ final class TestDisk {
                 kept.add(tree());
                 yield null;
             }
-            case Effect.TruncateLog(Zxid zxid) -> truncate(zxid);
+            case Effect.TruncateLog(Zxid zxid, var _) -> truncate(zxid);
             case Effect.InstallSnapshot(Tree tree) -> install(tree);
             case Effect.ReplaceState(Tree tree) -> install(tree);
             case Effect.TakeSnapshot(Tree tree) -> {

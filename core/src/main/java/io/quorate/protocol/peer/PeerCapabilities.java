@@ -27,7 +27,11 @@ public record PeerCapabilities(Set<Feature> features, int maxTxnBytes, int leade
         SHARED_MARKS(32),
 
         /// Only in ACKEPOCH: the learner needs a snapshot, whatever its zxid.
-        SNAPSHOT_REQUEST(64);
+        SNAPSHOT_REQUEST(64),
+        /// Only in notifications: the server answers pings on its election connections.
+        ELECTION_PINGS(128),
+        /// Only in FOLLOWERINFO: the learner holds clients, whose watches and writes a snapshot would not answer.
+        HELD_CLIENTS(256);
 
         /// On the wire. A bit is never used for another feature.
         final long bit;

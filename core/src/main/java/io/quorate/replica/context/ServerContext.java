@@ -104,7 +104,7 @@ public final class ServerContext {
                 outbox);
         disk = new DiskWatchdog(this::settings, history, clock, outbox);
         listening = new ListeningTime(settings.failover(), clock, disk);
-        leaderTimeout = new LeaderTimeout(this::settings, history, clock);
+        leaderTimeout = new LeaderTimeout(this::settings, history, disk, clock);
         sessionIds = new SessionIdGenerator(
                 settings.self(), startMillis, random.nextLong(MIN_SESSION_ID_GAP, MAX_SESSION_ID_GAP));
         skipLiveSessionIds();

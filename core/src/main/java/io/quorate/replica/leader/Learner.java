@@ -7,6 +7,7 @@ import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.peer.SnapshotPart;
 import io.quorate.replica.Effect;
 import io.quorate.replica.LinkId;
@@ -54,6 +55,7 @@ public final class Learner {
     private @Nullable ServerId server;
     private boolean observer;
     private boolean supportsLongCounters;
+    private List<Progress.EpochStart> epochs = List.of();
     private PeerCapabilities capabilities = PeerCapabilities.NONE;
     private boolean keepsExpiries;
 
@@ -146,7 +148,18 @@ public final class Learner {
         observer = info.observer();
         supportsLongCounters = info.protocolVersion() >= PeerCodec.LONG_COUNTERS_VERSION;
         capabilities = info.capabilities();
+        Progress progress = info.report().progress();
+        epochs = progress == null ? List.of() : progress.epochs();
         stage = Stage.INFO_RECEIVED;
+    }
+
+    /// Whether the epoch of its last txn was established with a history that ended at `zxid`.
+    boolean beganLastEpochAfter(Zxid zxid) {
+        return zxid.isAfter(Zxid.ZERO)
+                && !lastZxid().isEpochStart()
+                && epochs.stream()
+                        .anyMatch(start -> start.epoch() == lastZxid().epoch()
+                                && start.after().equals(zxid));
     }
 
     /// The LEADERINFO packet for this learner. A learner that supports 40-bit counters gets no capabilities,
@@ -166,6 +179,10 @@ public final class Learner {
     /// Whether the learner is up to date and reads the packets that ZooKeeper lacks.
     public boolean takesPartInFailover() {
         return supportsFailover() && stage == Stage.ACTIVE;
+    }
+
+    boolean holdsClients() {
+        return capabilities.has(Feature.HELD_CLIENTS);
     }
 
     boolean supportsFailover() {

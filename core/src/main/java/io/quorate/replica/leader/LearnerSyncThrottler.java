@@ -17,6 +17,10 @@ final class LearnerSyncThrottler {
     private static final int MAX_REMEMBERED_BACKUPS = 16;
 
     private final SyncLimits limits;
+
+    /// How many missed txns a learner can keep for its held clients, if its heap is as large as this server's.
+    private final long heldBytes;
+
     private final Collection<Learner> learners;
 
     /// Learners at or before this zxid get a snapshot, because the log files could not supply the txns after it.
@@ -26,7 +30,8 @@ final class LearnerSyncThrottler {
     /// exact matches count, so that one outdated backup does not force a snapshot on the others.
     private final ArrayDeque<Zxid> logUnavailableForBackups = new ArrayDeque<>();
 
-    LearnerSyncThrottler(SyncLimits limits, Collection<Learner> learners) {
+    LearnerSyncThrottler(SyncLimits limits, long heldBytes, Collection<Learner> learners) {
+        this.heldBytes = heldBytes;
         this.limits = limits;
         this.learners = learners;
     }
@@ -44,6 +49,13 @@ final class LearnerSyncThrottler {
                 && upTo.isAfter(history.tree().zxid());
         if (learner.needsSnapshot() || (limits.snapshotsOnly() && !hasPendingTxns)) {
             return new SyncPlan.Snap();
+        }
+        if (plan instanceof SyncPlan.Snap) {
+            // No txn of the learner's last epoch was committed, as after a pause of a quiet ensemble's leader.
+            Zxid before = history.recent().lastUpTo(learner.lastZxid());
+            if (learner.beganLastEpochAfter(before)) {
+                return new SyncPlan.Trunc(before, history.recent().after(before));
+            }
         }
         boolean readsLog = learner.isBackup()
                 ? !logUnavailableForBackups.contains(learner.lastZxid())
@@ -64,7 +76,7 @@ final class LearnerSyncThrottler {
         }
         double factor =
                 learner.runsZooKeeper() ? Math.min(limits.logFactor(), ZOOKEEPER_LOG_FACTOR) : limits.logFactor();
-        return (long) (factor * tree.approximateSnapshotBytes());
+        return Math.max(learner.holdsClients() ? heldBytes : 0, (long) (factor * tree.approximateSnapshotBytes()));
     }
 
     /// Records that the log files cannot supply the txns after `zxid`, and therefore not those after an older zxid.

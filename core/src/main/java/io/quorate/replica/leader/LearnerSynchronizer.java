@@ -50,7 +50,7 @@ public final class LearnerSynchronizer {
         this.onCaughtUp = onCaughtUp;
         this.retry = retry;
         unfinished = new UnfinishedSnapshots(history, settings.guards().memoryLimitBytes());
-        throttler = new LearnerSyncThrottler(settings.peers().syncs(), learners.all());
+        throttler = new LearnerSyncThrottler(settings.peers().syncs(), 2 * settings.txnCacheBytes(), learners.all());
     }
 
     /// Starts to synchronize the learner.
@@ -198,8 +198,10 @@ public final class LearnerSynchronizer {
     }
 
     private void onLogPositionFound(Learner learner, Event.LogPositionFound position) {
-        SyncPlan plan = SyncPlan.chooseBetween(
-                learner.lastZxid(), position.before(), position.next(), !learner.runsZooKeeper());
+        SyncPlan plan = learner.beganLastEpochAfter(position.before())
+                ? new SyncPlan.Replay(position.before(), true)
+                : SyncPlan.chooseBetween(
+                        learner.lastZxid(), position.before(), position.next(), !learner.runsZooKeeper());
         if (plan instanceof SyncPlan.Snap) {
             fallBackToSnapshot(learner, "the learner has uncommitted txns after %s".formatted(position.before()));
         } else {

@@ -14,6 +14,7 @@ import io.quorate.replica.roles.leader.Leadership;
 import io.quorate.replica.roles.leader.Serving;
 import io.quorate.replica.state.Outbox;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// The role of the leader. It passes events to its {@link Leadership}, and ends:
@@ -31,15 +32,21 @@ import org.jspecify.annotations.Nullable;
 /// | a restored snapshot is durable | `Restoring` |
 /// | it loses its right to vote | `Standing`, called by {@link Replica} |
 public final class Leading implements Role {
+    /// Followers retry a refused connection for a little longer. An earlier end is a race of votes.
+    private static final long MIN_UNREACHED_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+
     private final ServerContext context;
     private final Outbox outbox;
     private final RequestPipeline pipeline;
     private final Leadership leadership;
+    private final long electedAtNanos;
+    private boolean wasReached;
 
     Leading(ServerContext context, RequestPipeline pipeline, long patienceNanos, boolean isSuccessor) {
         this.context = context;
         outbox = context.outbox();
         this.pipeline = pipeline;
+        electedAtNanos = context.clock().nowNanos();
         leadership = new Leadership(context, pipeline, patienceNanos, isSuccessor);
     }
 
@@ -59,6 +66,7 @@ public final class Leading implements Role {
 
     @Override
     public Role step(Event event) {
+        wasReached |= event instanceof Event.FromLearner;
         leadership.onEvent(event);
         return advance();
     }
@@ -78,6 +86,9 @@ public final class Leading implements Role {
         Sentence failure = leadership.failure();
         if (failure != null) {
             outbox.explain(Sentence.of("no longer leads: %s", failure));
+            if (shouldLetOthersElect()) {
+                return Looking.asElector(context, pipeline);
+            }
             return leadership.heartbeats().isQuorumSilent()
                     ? Looking.afterSilence(context, pipeline)
                     : new Looking(context, pipeline);
@@ -91,6 +102,18 @@ public final class Leading implements Role {
         }
         outbox.explain(Sentence.of("hands over the leadership to %s after a reconfiguration", successor));
         return Looking.after(context, pipeline, successor);
+    }
+
+    /// A server whose quorum port is blocked would win each election again. That did no harm while it followed.
+    private boolean shouldLetOthersElect() {
+        return !wasReached
+                && context.settings().failover().detectsSilence()
+                && context.clock().nowNanos() - electedAtNanos >= MIN_UNREACHED_NANOS
+                && !context.membership()
+                        .config()
+                        .isQuorum(List.of(context.settings().self()))
+                && !context.oracle().applies()
+                && !context.fork().isOpen();
     }
 
     @Override

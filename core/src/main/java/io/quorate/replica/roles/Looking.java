@@ -39,6 +39,7 @@ public final class Looking implements Role {
     private final @Nullable ServerId designated;
 
     private final Timer electionDelay = new Timer(Timeout.ELECTION_DELAY);
+    private final Timer candidacyDelay = new Timer(Timeout.CANDIDACY_DELAY);
     private final Timer readOnlyDelay = new Timer(Timeout.READ_ONLY);
     private final Timer rejoinLimit = new Timer(Timeout.REJOIN);
     private final Timer missedProposal = new Timer(Timeout.MISSED_PROPOSAL);
@@ -90,6 +91,14 @@ public final class Looking implements Role {
         return looking;
     }
 
+    /// For a while, this server votes only for others that have its whole history.
+    static Looking asElector(ServerContext context, RequestPipeline pipeline) {
+        Looking looking = new Looking(context, pipeline);
+        looking.candidacyDelay.start(
+                context.clock().nowNanos(), context.settings().failover().handOverNanos());
+        return looking;
+    }
+
     /// For a server whose right to vote has changed. It withdraws its vote at once, even if its disk is busy.
     static Looking withoutVote(ServerContext context, RequestPipeline pipeline) {
         Looking looking = new Looking(context, pipeline);
@@ -101,7 +110,13 @@ public final class Looking implements Role {
     public Role enter() {
         int graceMillis = Math.max(READ_ONLY_GRACE_MILLIS, settings.tickMillis());
         if (settings.service().readOnlyMode()) {
-            readOnlyDelay.start(clock.nowNanos(), TimeUnit.MILLISECONDS.toNanos(graceMillis));
+            // Read-only mode disconnects the held clients, which ZooKeeper would still keep.
+            long heldNanos = pipeline.isHolding()
+                    ? Math.min(
+                            context.leaderTimeout().untilSyncLimitNanos(),
+                            TimeUnit.MILLISECONDS.toNanos(settings.failover().maxHoldMillis()))
+                    : 0;
+            readOnlyDelay.start(clock.nowNanos(), Math.max(heldNanos, TimeUnit.MILLISECONDS.toNanos(graceMillis)));
         }
         context.outbox().emit(new Effect.StateChanged(ServerState.LOOKING, "looking"));
         return advance();
@@ -178,6 +193,10 @@ public final class Looking implements Role {
         }
         if (election.isSearching() && !context.membership().configurations().equals(electionConfigs)) {
             // The set of voters has changed, so restart the election.
+            lookForLeader();
+        }
+        if (election.isSearching() && candidacyDelay.isDue(clock.nowNanos())) {
+            candidacyDelay.stop();
             lookForLeader();
         }
         if (election.isSearching() && mayLeadAlone()) {
@@ -299,7 +318,7 @@ public final class Looking implements Role {
         context.standing().setLeading(false);
         switch (context.standing().state()) {
             case VotingState.Voting ignored
-            when context.standing().hasWrongTree() ->
+            when context.standing().hasWrongTree() || !candidacyDelay.isStopped() ->
                 election.support(history.currentEpoch(), history.lastLogged(), clock.nowNanos());
             case VotingState.Voting ignored ->
                 election.lookForLeader(history.lastLogged(), history.currentEpoch(), clock.nowNanos());
@@ -322,8 +341,9 @@ public final class Looking implements Role {
             return electionDelay.isRunning(clock.nowNanos()) ? electionDelay.atNanos() : Long.MAX_VALUE;
         }
         boolean awaitsReadOnly = readOnlyDelay.isRunning(clock.nowNanos());
-        long electionNanos =
-                Math.min(election.wakeAtNanos(), Math.min(rejoinLimit.atNanos(), missedProposal.atNanos()));
+        long electionNanos = Math.min(
+                Math.min(election.wakeAtNanos(), candidacyDelay.atNanos()),
+                Math.min(rejoinLimit.atNanos(), missedProposal.atNanos()));
         return awaitsReadOnly ? Math.min(readOnlyDelay.atNanos(), electionNanos) : electionNanos;
     }
 

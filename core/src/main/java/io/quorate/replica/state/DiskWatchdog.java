@@ -1,6 +1,7 @@
 package io.quorate.replica.state;
 
 import io.quorate.replica.Settings;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -12,6 +13,7 @@ import java.util.function.Supplier;
 /// proportion to the tree, so storage reports its progress by repeating its last `LogFlushed`.
 public final class DiskWatchdog {
     private static final long IDLE = -1;
+    private static final int SAMPLES = 4;
 
     private final Supplier<Settings> settings;
     private final History history;
@@ -24,6 +26,11 @@ public final class DiskWatchdog {
     private long waitedNanos;
     private long checkedAtNanos;
 
+    /// The latest waits for a completion, as a ring.
+    private final long[] waitsNanos = new long[SAMPLES];
+
+    private int nextWait;
+
     public DiskWatchdog(Supplier<Settings> settings, History history, ReplicaClock clock, Outbox outbox) {
         this.settings = settings;
         this.history = history;
@@ -35,6 +42,11 @@ public final class DiskWatchdog {
     public void check() {
         long current = history.isIdle() ? IDLE : history.completions();
         if (current == IDLE || current != completions) {
+            long wholeNanos = waitedNanos + clock.nowNanos() - checkedAtNanos;
+            if (completions != IDLE) {
+                waitsNanos[nextWait] = wholeNanos;
+                nextWait = (nextWait + 1) % SAMPLES;
+            }
             completions = current;
             waitedNanos = 0;
         } else if (!isStalled()) {
@@ -47,6 +59,11 @@ public final class DiskWatchdog {
             }
         }
         checkedAtNanos = clock.nowNanos();
+    }
+
+    /// The shortest of the latest waits, as a single hang or a large write says nothing about the next flush.
+    long usualFlushNanos() {
+        return Arrays.stream(waitsNanos).min().orElseThrow();
     }
 
     public boolean isStalled() {

@@ -5,6 +5,7 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.SessionMove;
 import io.quorate.replica.Effect;
+import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
 import io.quorate.tree.Applied;
 import io.quorate.tree.RecentChanges;
@@ -62,6 +63,9 @@ public final class History {
 
     /// The restored tree while it is being written; otherwise null.
     private @Nullable Tree replacement;
+
+    /// Leads from an earlier tree towards the current one. Null after an election without pending txns.
+    private @Nullable UncommittedTail tail;
 
     private Zxid newestRestored = Zxid.UNKNOWN;
 
@@ -226,7 +230,18 @@ public final class History {
                 end);
         pendingCommands++;
         pendingRewrites++;
-        outbox.emit(new Effect.TruncateLog(end));
+        outbox.emit(new Effect.TruncateLog(end, stateAt(end)));
+    }
+
+    private Event.@Nullable LogTruncated stateAt(Zxid end) {
+        Tree earlier = tail == null ? null : tail.treeAt(end);
+        return earlier == null
+                ? null
+                : new Event.LogTruncated(
+                        earlier,
+                        recent.after(Zxid.UNKNOWN).stream()
+                                .filter(txn -> txn.zxid().isAtMost(end))
+                                .toList());
     }
 
     /// @param keepsFiles whether only the operator may delete the old files
@@ -251,6 +266,7 @@ public final class History {
         recent.clear();
         draft.close();
         lastWrite.reset(other, List.of());
+        tail = null;
         tree = other;
         recentChanges.reset(tree.zxid());
         lastLogged = tree.zxid();
@@ -309,6 +325,7 @@ public final class History {
         txns.forEach(recent::add);
         draft.close();
         tree = reloaded;
+        tail = null;
         lastWrite.reset(tree, txns);
         recentChanges.reset(tree.zxid());
         lastLogged = reloaded.zxid();
@@ -365,7 +382,15 @@ public final class History {
     /// truncates them.
     public void applyWholeLog(BiConsumer<LoggedTxn, Applied> onApplied) {
         Invariant.check(isIdle(), "the log must be flushed before it is adopted");
+        if (tail == null && !pending.isEmpty()) {
+            tail = new UncommittedTail(tree.seal(), pending());
+        }
         apply(lastLogged, zxid -> {}, onApplied);
+    }
+
+    /// A leader has committed all applied txns.
+    public void onEstablished() {
+        tail = null;
     }
 
     /// Discards the past digests, which after a fuzzy snapshot differ from those of other servers.

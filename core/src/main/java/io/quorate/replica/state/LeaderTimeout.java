@@ -11,10 +11,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// How long this server waits for a leader or a quorum. The times start at `leaderTimeoutMillis`, and grow when they
-/// have proved too short. They outlast roles, so the same mistake does not end one epoch after the other.
+/// How long this server waits for a leader or a quorum: `leaderTimeoutMillis`, or twice the longest delay that it must
+/// expect. That is a delay which it has seen lately, or the time that a change of leader would take.
+///
+/// It outlasts roles, so the same mistake does not end one epoch after the other.
 public final class LeaderTimeout {
-    /// A pause that has ended an epoch counts half after this time.
+    static final int MARGIN = 2;
+
+    /// Measured with flushes of 100 ms: nine until the new leader serves, and the rest until the old one has rejoined.
+    private static final int FLUSHES_PER_CHANGE = 24;
+
+    /// A pause that has ended an epoch, and the duration of a change of leader, count half after this time.
     private static final long HALF_LIFE_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     /// A process that has just started is slow, and so may be the others.
@@ -23,6 +30,7 @@ public final class LeaderTimeout {
     private final Supplier<Settings> settings;
     private final History history;
     private final ReplicaClock clock;
+    private final DiskWatchdog disk;
     private final LongSteps longSteps;
 
     /// The silence that has ended the last epoch here: since when, and of which leader, if not of a quorum.
@@ -31,8 +39,17 @@ public final class LeaderTimeout {
     private @Nullable ServerId silentLeader;
     private boolean isStillSilent;
 
-    private long pauseNanos;
-    private long pauseAtNanos;
+    private final RecentDelay pauses = new RecentDelay(HALF_LIFE_NANOS);
+    private final RecentDelay changes = new RecentDelay(HALF_LIFE_NANOS);
+    private boolean reconnectsFail;
+
+    /// When this server last had an established leader, and in which epoch.
+    private long establishedAtNanos = Long.MIN_VALUE;
+
+    private long establishedEpoch;
+
+    /// When the last election ended.
+    private long electedAtNanos;
 
     private int doublings = DOUBLINGS_AT_START;
     private final Timer attempt = new Timer(Timeout.EPOCH_ATTEMPT);
@@ -40,7 +57,8 @@ public final class LeaderTimeout {
     private @Nullable Object scannedSessions;
     private long minSessionTimeoutNanos;
 
-    public LeaderTimeout(Supplier<Settings> settings, History history, ReplicaClock clock) {
+    public LeaderTimeout(Supplier<Settings> settings, History history, DiskWatchdog disk, ReplicaClock clock) {
+        this.disk = disk;
         this.settings = settings;
         this.history = history;
         this.clock = clock;
@@ -48,6 +66,12 @@ public final class LeaderTimeout {
     }
 
     // ---- in an established epoch
+
+    /// Call after each step.
+    public void onEstablished() {
+        establishedAtNanos = clock.nowNanos();
+        establishedEpoch = history.currentEpoch();
+    }
 
     public LongSteps longSteps() {
         return longSteps;
@@ -57,15 +81,33 @@ public final class LeaderTimeout {
         return settings.get().failover().leaderTimeoutNanos();
     }
 
-    /// The timeout that covers a recent pause which has ended an epoch.
-    long afterPauseNanos() {
-        return 3 * (pauseNanos >> Math.min(Long.SIZE - 1, (clock.nowNanos() - pauseAtNanos) / HALF_LIFE_NANOS)) / 2;
+    /// @param gapNanos the longest recent gap between two packets of the peer
+    long grownNanos(long gapNanos) {
+        long silenceNanos = Math.max(gapNanos, pauses.nanosAt(clock.nowNanos()));
+        return Math.max(Math.min(MARGIN * silenceNanos, maxNanos()), MARGIN * costNanos());
     }
 
-    /// How far a timeout may grow. Sessions are not confirmed during a silence, so an election is better than a wait
+    /// How long clients would wait for a new leader. A long step comes on top of the usual delays.
+    private long costNanos() {
+        return reconnectsFail
+                ? syncLimitNanos()
+                : Math.max(changeNanos(), configuredNanos() / MARGIN) + longSteps.maxNanos();
+    }
+
+    private long changeNanos() {
+        return Math.max(changes.nanosAt(clock.nowNanos()), FLUSHES_PER_CHANGE * disk.usualFlushNanos());
+    }
+
+    /// Open links work without a valid certificate or ticket, but those to a new leader would not.
+    public void setReconnectsFail(boolean fail) {
+        reconnectsFail = fail;
+    }
+
+    /// How far silences may raise the timeout. Sessions are not confirmed during a silence, so an election is better
+    /// than a wait
     /// that their clients would not survive.
     @SuppressWarnings("ReferenceEquality") // immutable, and replaced when it changes
-    long maxNanos() {
+    private long maxNanos() {
         var sessions = history.tree().sessions();
         if (sessions != scannedSessions) {
             scannedSessions = sessions;
@@ -93,19 +135,24 @@ public final class LeaderTimeout {
             isStillSilent = false;
             boolean hasRestarted = notification.state() == ServerState.LOOKING
                     && notification.vote().round() == 1;
-            if (!hasRestarted
-                    && followsShortSilence()
-                    && 3 * (clock.nowNanos() - silentSinceNanos) / 2 > afterPauseNanos()) {
-                pauseNanos = clock.nowNanos() - silentSinceNanos;
-                pauseAtNanos = clock.nowNanos();
+            if (!hasRestarted && followsShortSilence()) {
+                pauses.add(clock.nowNanos() - silentSinceNanos, clock.nowNanos());
             }
         }
     }
 
     /// Whether an epoch has ended by a silence for which ZooKeeper would still wait.
     public boolean followsShortSilence() {
-        return silentSinceNanos
-                > clock.nowNanos() - clock.ticksNanos(settings.get().syncLimitTicks());
+        return untilSyncLimitNanos() > 0;
+    }
+
+    /// For how much longer ZooKeeper would wait for the end of the last silence.
+    public long untilSyncLimitNanos() {
+        return Math.max(silentSinceNanos + syncLimitNanos(), clock.nowNanos()) - clock.nowNanos();
+    }
+
+    private long syncLimitNanos() {
+        return clock.ticksNanos(settings.get().syncLimitTicks());
     }
 
     // ---- before an epoch is established
@@ -117,7 +164,8 @@ public final class LeaderTimeout {
         if (attempt.isDue(clock.nowNanos())) {
             doublings++;
         }
-        long nanos = failover.handOverNanos() << doublings;
+        electedAtNanos = clock.nowNanos();
+        long nanos = Math.max(failover.handOverNanos() << doublings, MARGIN * changeNanos());
         boolean applies = failover.detectsSilence()
                 && nanos < clock.ticksNanos(settings.get().initLimitTicks());
         long patienceNanos = applies ? nanos : Timer.NEVER;
@@ -126,6 +174,10 @@ public final class LeaderTimeout {
     }
 
     public void onSynchronized() {
+        // A start, a rejoin and a return after a long absence say nothing about the next change.
+        if (establishedAtNanos > clock.nowNanos() - syncLimitNanos() && history.currentEpoch() > establishedEpoch) {
+            changes.add(clock.nowNanos() - Math.max(electedAtNanos, establishedAtNanos), clock.nowNanos());
+        }
         doublings = 0;
         attempt.stop();
     }

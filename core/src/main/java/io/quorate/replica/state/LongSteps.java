@@ -10,7 +10,7 @@ import io.quorate.zab.timer.Timer;
 public final class LongSteps {
 
     /// Several times the usual cost, for a busy machine and code that has not been compiled yet.
-    private static final long NANOS_PER_ZNODE = 20_000;
+    private static final long NANOS_PER_ZNODE = 10_000;
 
     private static final int MIN_ZNODES = 5000;
 
@@ -32,7 +32,7 @@ public final class LongSteps {
         ephemerals = history.tree().ephemeralCount();
         if (before - ephemerals >= MIN_ZNODES) {
             deleted = before - ephemerals;
-            othersMayApply.start(clock.nowNanos(), 2 * deleted * NANOS_PER_ZNODE);
+            othersMayApply.start(clock.nowNanos(), 4 * deleted * NANOS_PER_ZNODE);
         }
     }
 

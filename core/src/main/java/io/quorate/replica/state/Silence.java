@@ -2,8 +2,7 @@ package io.quorate.replica.state;
 
 import java.util.concurrent.TimeUnit;
 
-/// Measures how long a peer has sent nothing. The timeout adapts to distance and load: it is at least twice the
-/// longest recent gap between two packets, within the limits of {@link LeaderTimeout}.
+/// Measures how long a peer has sent nothing, and compares that with the {@link LeaderTimeout}.
 public final class Silence {
     /// A gap counts half after this time.
     private static final long HALF_LIFE_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -11,9 +10,8 @@ public final class Silence {
     private final ListeningTime time;
     private final LeaderTimeout learned;
     private final long initialTimeoutNanos;
+    private final RecentDelay gaps = new RecentDelay(HALF_LIFE_NANOS);
     private long lastPacketNanos;
-    private long longestGapNanos;
-    private long longestGapAtNanos;
 
     public Silence(ListeningTime time, LeaderTimeout learned, long initialTimeoutNanos) {
         this.learned = learned;
@@ -24,9 +22,8 @@ public final class Silence {
 
     public void onPacket() {
         long gapNanos = time.nanos() - lastPacketNanos;
-        if (2 * gapNanos > minTimeoutNanos() && gapNanos > recentGapNanos()) {
-            longestGapNanos = gapNanos;
-            longestGapAtNanos = time.nanos();
+        if (LeaderTimeout.MARGIN * gapNanos > minTimeoutNanos()) {
+            gaps.add(gapNanos, time.nanos());
         }
         restart();
     }
@@ -41,22 +38,12 @@ public final class Silence {
         return Math.max(initialTimeoutNanos, learned.configuredNanos());
     }
 
-    private long recentGapNanos() {
-        return longestGapNanos >> Math.min(Long.SIZE - 1, (time.nanos() - longestGapAtNanos) / HALF_LIFE_NANOS);
-    }
-
     /// The time until the silence may exceed the timeout; not positive if it does.
     public long remainingNanos() {
         long silentNanos = time.nanos() - lastPacketNanos;
-        long grownNanos = Math.max(2 * recentGapNanos(), learned.afterPauseNanos());
-        // The limits take a scan of all sessions, so they are computed only when they matter.
-        long remainingNanos = silentNanos < minTimeoutNanos() || silentNanos >= grownNanos
-                ? minTimeoutNanos() - silentNanos
-                : Math.min(grownNanos, learned.maxNanos()) - silentNanos;
-        return remainingNanos > 0
-                ? remainingNanos
-                : Math.max(
-                        remainingNanos, minTimeoutNanos() + learned.longSteps().maxNanos() - silentNanos);
+        // The grown timeout takes a scan of all sessions, so it is computed only when it matters.
+        long grownNanos = exceedsMinimum() ? learned.grownNanos(gaps.nanosAt(time.nanos())) : 0;
+        return Math.max(minTimeoutNanos(), grownNanos) - silentNanos;
     }
 
     public boolean isTooLong() {

@@ -15,6 +15,8 @@ public enum Timeout {
 
     /// Depends on why the last role has ended. The election starts.
     ELECTION_DELAY,
+    /// Twice `leaderTimeoutMillis`. A winner that no follower has reached is a candidate again.
+    CANDIDACY_DELAY,
     /// 200 ms by default, doubling. The vote is sent again.
     VOTE_RESEND,
     /// 200 ms. A majority stops waiting for a better vote, or a {@link #CANDIDACY} starts.

@@ -89,7 +89,7 @@ final class TaggedFieldsTest {
     void theBlockKeepsItsBytesAndNeedsNoTrailers() {
         var capabilities = new PeerCapabilities(Set.of(Feature.values()), 1 << 20, 800, 1000);
         var fields = new TaggedFields(capabilities, true, REPORT.with(true, Progress.NONE, null), PART, "");
-        String block = block("00000001 00000008 000000000000007f"
+        String block = block("00000001 00000008 00000000000001ff"
                 + "00000002 00000004 00100000"
                 + "00000003 00000004 00000320"
                 + "00000004 00000004 000003e8"

@@ -133,7 +133,7 @@ public final class ConfigReader {
         ServerConfig.PeerTiming peers = PeerSection.read(values, timing);
         AuthSettings auth = new AuthSection(values).read(section.hasSecureClients());
         ServerConfig.Znodes znodes = ZnodesSection.read(values, membership.self());
-        FailoverSettings failover = FailoverSection.read(values);
+        FailoverSettings failover = FailoverSection.read(values, timing, section.isEnsemble());
         ConfigWarnings.collect(values, entries, system, !auth.required().isEmpty());
         return new ServerConfig(
                 file,

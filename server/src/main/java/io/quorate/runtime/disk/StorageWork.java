@@ -162,7 +162,7 @@ public record StorageWork(
             }
             case Effect.SaveRejoin(Rejoin rejoin) -> save(rejoin);
             case Effect.KeepLostWrites(Zxid committed, Zxid snapshot) -> keep(committed, snapshot);
-            case Effect.TruncateLog(Zxid zxid) -> truncate(zxid);
+            case Effect.TruncateLog(Zxid zxid, var result) -> truncate(zxid, result);
             case Effect.InstallSnapshot(Tree tree) -> {
                 directory.installSnapshot(tree);
                 done.accept(new Event.SnapshotInstalled(tree.zxid()));
@@ -197,16 +197,21 @@ public record StorageWork(
         }
     }
 
-    private void truncate(Zxid zxid) {
+    private void truncate(Zxid zxid, Event.@Nullable LogTruncated known) {
         try {
-            directory.truncate(zxid);
+            directory.truncate(zxid, known == null);
         } catch (MissingZxidException e) {
             LOG.warn("{}", e.getMessage());
             done.accept(new Event.TruncationRefused(zxid));
             return;
         }
+        Event.LogTruncated result = known == null ? reload() : known;
+        LOG.info("Truncated the log to {}{}", zxid, known == null ? ", and loaded the tree again" : "");
+        done.accept(result);
+    }
+
+    private Event.LogTruncated reload() {
         RecoveredState<Tree> loaded = directory.load(new TreeRecovery(forms));
-        LOG.info("Truncated the log to {}", zxid);
-        done.accept(new Event.LogTruncated(loaded.state(), loaded.recent()));
+        return new Event.LogTruncated(loaded.state(), loaded.recent());
     }
 }

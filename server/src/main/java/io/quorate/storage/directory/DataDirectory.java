@@ -410,13 +410,20 @@ public final class DataDirectory implements Closeable {
     /// @throws MissingZxidException if `zxid` is not in the history; nothing has changed, and the log remains
     ///     usable
     public void truncate(Zxid zxid) throws MissingZxidException {
+        truncate(zxid, true);
+    }
+
+    /// @param loadsNext false if the caller has the state at `zxid`, and has appended all later txns itself
+    public void truncate(Zxid zxid, boolean loadsNext) throws MissingZxidException {
         checkNotDamaged();
         log.stop();
         synchronized (renameLock) {
             try {
                 Truncation truncation = new Truncation(this, zxid);
                 try {
-                    truncation.check();
+                    if (loadsNext || !truncation.removesOnlyTxns()) {
+                        truncation.check();
+                    }
                 } catch (MissingZxidException missing) {
                     log.resume();
                     throw missing;

@@ -21,7 +21,8 @@ final class SnapshotWriter {
                 .resolveSibling(
                         DataDirectory.UNFINISHED_PREFIX + snapshot.path().getFileName());
         try {
-            SnapshotFile.write(disk, unfinished, source, data.settings().snapshots());
+            SnapshotFile.writeBesideLog(
+                    disk, unfinished, source, data.settings().snapshots());
             boolean isKept = data.unlessRewritten(rewrites, () -> {
                 disk.rename(unfinished, snapshot.path());
                 disk.syncDirectory(data.snapshotDirectory());

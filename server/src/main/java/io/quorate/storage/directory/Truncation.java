@@ -61,6 +61,35 @@ final class Truncation {
         }
     }
 
+    /// Whether the log has this txn, and no snapshot is newer. A start then needs no other files than before.
+    boolean removesOnlyTxns() throws IOException {
+        if (SnapshotFile.in(disk, snapshotDirectory).stream()
+                .anyMatch(snapshot -> snapshot.zxid().isAfter(zxid))) {
+            return false;
+        }
+        for (LogFile file : LogFile.in(disk, logDirectory).reversed()) {
+            if (file.first().isAtMost(zxid)) {
+                return contains(file);
+            }
+        }
+        return false;
+    }
+
+    private boolean contains(LogFile file) throws IOException {
+        try (LogReader reader = LogReader.openAt(disk, file, offsetIn(file), settings.maxRecordBytes())) {
+            Entry entry = reader.next();
+            while (entry != null && zxid.isAfter(entry.zxid())) {
+                entry = reader.next();
+            }
+            return entry != null && entry.zxid().equals(zxid);
+        }
+    }
+
+    /// The log files of a large tree have gigabytes.
+    private long offsetIn(LogFile file) {
+        return data.log().offsets().before(zxid, file);
+    }
+
     private boolean isReadable(SnapshotFile snapshot) {
         try {
             snapshot.verify(disk, settings.maxRecordBytes());
@@ -91,15 +120,19 @@ final class Truncation {
             disk.syncDirectoryOf(file);
         }
         if (lastKeptFile != null) {
-            truncateFile(lastKeptFile, kept);
+            truncateFile(lastKeptFile, offsetIn(lastKeptFile), kept);
         }
         kept.finish();
     }
 
     /// Moves the txns after the zxid from `file` to a log file of their own in `kept`, durably.
     void truncateFile(LogFile file, KeptSetWriter kept) throws IOException {
+        truncateFile(file, 0, kept);
+    }
+
+    private void truncateFile(LogFile file, long fromOffset, KeptSetWriter kept) throws IOException {
         long end;
-        try (LogReader reader = LogReader.open(disk, file, settings.maxRecordBytes())) {
+        try (LogReader reader = LogReader.openAt(disk, file, fromOffset, settings.maxRecordBytes())) {
             end = reader.validBytes();
             Zxid last = reader.previous();
             Entry entry = reader.next();

@@ -54,12 +54,20 @@ public final class LogReader implements Closeable {
     }
 
     public static LogReader open(Disk disk, LogFile file, int maxRecordBytes) throws IOException {
-        InputStream raw = disk.read(file.path(), 0);
+        return openAt(disk, file, 0, maxRecordBytes);
+    }
+
+    /// @param offset of a record; 0 to begin with the header
+    public static LogReader openAt(Disk disk, LogFile file, long offset, int maxRecordBytes) throws IOException {
+        InputStream raw = disk.read(file.path(), offset);
         try {
             // For the tiny files of simulations, zeroing a full-size buffer takes a third of the recovery time.
             int bufferBytes = Math.clamp(raw.available(), MIN_BUFFER_BYTES, BUFFER_BYTES);
             LogReader reader = new LogReader(file, maxRecordBytes, new BufferedInputStream(raw, bufferBytes));
-            reader.readHeader();
+            reader.validBytes = offset;
+            if (offset == 0) {
+                reader.readHeader();
+            }
             return reader;
         } catch (IOException failure) {
             raw.close();

@@ -39,6 +39,7 @@ public final class TxnLog {
     private final Runnable onNewFile;
     private final JuteWriter records = new JuteWriter(INITIAL_BUFFER_BYTES);
     private final Adler32 adler = new Adler32();
+    private final RecentOffsets offsets = new RecentOffsets();
 
     /// The encoded txns of the next flush, and the size of their records.
     private final List<byte[]> unwritten = new ArrayList<>();
@@ -161,6 +162,10 @@ public final class TxnLog {
         closeFile();
     }
 
+    public RecentOffsets offsets() {
+        return offsets;
+    }
+
     /// The last durable zxid. Any thread may ask.
     public Zxid durable() {
         return durable;
@@ -196,6 +201,7 @@ public final class TxnLog {
         last = zxid;
         durable = zxid;
         precondition = null;
+        offsets.clear();
     }
 
     /// Undoes {@link #stop}, if the files have not changed since.
@@ -252,6 +258,7 @@ public final class TxnLog {
             writeRecord(output, entry);
         }
         passRecords(output);
+        offsets.onWrite(LogReader.zxidOf(unwritten.getFirst()), fileUsedBytes, unwrittenBytes);
         fileUsedBytes += unwrittenBytes;
         preallocatedBytes = Math.max(0, fileSizeBytes - fileUsedBytes);
         unwritten.clear();

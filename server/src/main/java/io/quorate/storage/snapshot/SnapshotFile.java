@@ -31,9 +31,11 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
     private static final int MIN_CHUNK_BYTES = 4 * 1024;
     private static final int CHUNK_BYTES = 64 * 1024;
 
-    /// The file is synced after this many bytes. Otherwise a log flush on the same disk would wait for all of
-    /// the snapshot's dirty pages.
-    private static final int SYNC_BYTES = 1 << 20;
+    /// The file is synced after this many bytes, so that a slow disk shows progress and is not taken for a hanging one.
+    private static final int SYNC_BYTES = 32 << 20;
+
+    /// A log flush on the same disk waits for all of the snapshot's dirty pages.
+    private static final int SYNC_BYTES_BESIDE_LOG = 1 << 20;
 
     /// The string "/", which ends each section of an uncompressed snapshot.
     private static final byte[] SECTION_END = {0, 0, 0, 1, '/'};
@@ -163,9 +165,20 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
 
     /// Writes `source` to `path` and syncs the content. The caller must sync the directory.
     public static void write(Disk disk, Path path, SnapshotSource source, SnapshotForm form) throws IOException {
+        writeInParts(disk, path, source, form, SYNC_BYTES);
+    }
+
+    /// Like {@link #write}, but slower, for a disk on which txns may be logged meanwhile.
+    public static void writeBesideLog(Disk disk, Path path, SnapshotSource source, SnapshotForm form)
+            throws IOException {
+        writeInParts(disk, path, source, form, SYNC_BYTES_BESIDE_LOG);
+    }
+
+    private static void writeInParts(Disk disk, Path path, SnapshotSource source, SnapshotForm form, int syncBytes)
+            throws IOException {
         try (Disk.Output output = disk.create(path)) {
             // Closing the compressor writes its last block, but does not close the file.
-            try (OutputStream compressor = compressor(form.compression(), new DiskStream(output))) {
+            try (OutputStream compressor = compressor(form.compression(), new DiskStream(output, syncBytes))) {
                 SnapshotEncoder chunks = SnapshotEncoder.forFile(source, form.sections());
                 while (chunks.hasNext()) {
                     JuteWriter chunk = chunks.nextInPlace();
@@ -187,9 +200,11 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
     /// Adapts a `Disk.Output` to a stream. Closing the stream does nothing.
     private static final class DiskStream extends OutputStream {
         private final Disk.Output output;
+        private final int syncBytes;
         private int unsyncedBytes;
 
-        DiskStream(Disk.Output output) {
+        DiskStream(Disk.Output output, int syncBytes) {
+            this.syncBytes = syncBytes;
             this.output = output;
         }
 
@@ -202,7 +217,7 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
         public void write(byte[] bytes, int offset, int length) throws IOException {
             output.write(bytes, offset, length);
             unsyncedBytes += length;
-            if (unsyncedBytes >= SYNC_BYTES) {
+            if (unsyncedBytes >= syncBytes) {
                 output.sync();
                 unsyncedBytes = 0;
             }

@@ -155,7 +155,7 @@ final class DurabilityModel {
                 }
                 yield List.of(new AllowedHistory(longer, end()));
             }
-            case Effect.TruncateLog(Zxid zxid) ->
+            case Effect.TruncateLog(Zxid zxid, var _) ->
                 List.of(indexOf(durable, zxid) >= 0 ? new AllowedHistory(durable, zxid) : acknowledged);
             case Effect.InstallSnapshot(Tree tree) -> List.of(withoutTxnsAfter(tree.zxid()), only(tree));
             case Effect.ReplaceState(Tree tree) -> List.of(acknowledged, only(tree));

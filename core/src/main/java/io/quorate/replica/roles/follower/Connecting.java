@@ -40,7 +40,10 @@ public final class Connecting extends FollowerPhase {
                     PeerCapabilities.ofServer(context.settings().txns().maxReadBytes())
                             .with(PeerCapabilities.Feature.EARLY_COMMITS, true)
                             .with(PeerCapabilities.Feature.CONTROL_CONNECTION, true)
-                            .with(PeerCapabilities.Feature.SHARED_MARKS, true),
+                            .with(PeerCapabilities.Feature.SHARED_MARKS, true)
+                            .with(
+                                    PeerCapabilities.Feature.HELD_CLIENTS,
+                                    pipeline.isHolding() && pipeline.connections() > 0),
                     context.standing().report()));
         }
         return this;

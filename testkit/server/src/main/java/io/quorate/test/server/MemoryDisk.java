@@ -81,7 +81,7 @@ final class MemoryDisk implements ServerDisk {
                 // No operator could read the files.
             }
             case Effect.SavePeerTxnLimits(var bytes) -> peerTxnLimits = bytes;
-            case Effect.TruncateLog(Zxid zxid) -> done.accept(truncate(zxid));
+            case Effect.TruncateLog(Zxid zxid, var ignored) -> done.accept(truncate(zxid));
             case Effect.InstallSnapshot(Tree tree) -> done.accept(install(tree));
             case Effect.ReplaceState(Tree tree) -> done.accept(install(tree));
             case Effect.TakeSnapshot(Tree tree) -> {

@@ -54,6 +54,8 @@ final class ServerConfigs {
         if (!options.keepsConnections() && !isSet(HOLD_KEY, entries, system)) {
             addDefaults(ZOOKEEPER_FAILOVER, entries, system);
         }
+        // Tests advance the clock by exactly this time.
+        addDefaults(Map.of(HOLD_KEY, "5000"), entries, system);
         // A required key; this directory is never opened.
         entries.put("dataDir", "./");
         // Never synchronize a learner from the log on disk: sending a snapshot costs nothing in memory.

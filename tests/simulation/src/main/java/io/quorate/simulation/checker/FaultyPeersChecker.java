@@ -121,7 +121,7 @@ public final class FaultyPeersChecker implements SimulationListener {
                 case Effect.Append(LoggedTxn txn) -> append(server, own, txn);
                 case Effect.StateChanged(ServerState state, String _)
                 when state != ServerState.FOLLOWING -> own.leaderDigest.clear();
-                case Effect.TruncateLog(Zxid zxid) -> rewrite(own, zxid);
+                case Effect.TruncateLog(Zxid zxid, var _) -> rewrite(own, zxid);
                 case Effect.InstallSnapshot(Tree tree) -> rewrite(own, tree.zxid());
                 case Effect.ReplaceState(Tree tree) -> {
                     rewrite(own, tree.zxid());

@@ -1,5 +1,8 @@
 package io.quorate.simulation.checker;
 
+import java.util.ArrayDeque;
+import java.util.Collections;
+
 /// How long one peer has sent nothing to a server. The server's own timeout adapts to the gaps between packets, and
 /// skips its own pauses, so this class gives bounds for it.
 final class PeerSilence {
@@ -9,6 +12,39 @@ final class PeerSilence {
         private long awakeNanos;
         private boolean diskWasIdle;
         private long pauseNanos;
+
+        /// The latest times between the request for a write, or the last completion, and a completion.
+        private final ArrayDeque<Long> flushesNanos = new ArrayDeque<>(Collections.nCopies(4, 0L));
+
+        private long busySinceNanos;
+        private long slowFlushNanos;
+        private long broadcastAtNanos = Long.MIN_VALUE;
+        private boolean isChanging;
+
+        /// The server may have learned how long a change of leader takes, up to `maxNanos`.
+        void setBroadcasting(boolean isBroadcasting, long maxNanos) {
+            if (isBroadcasting && isChanging && broadcastAtNanos != Long.MIN_VALUE) {
+                pauseNanos = Math.max(pauseNanos, Math.min(nowNanos - broadcastAtNanos, maxNanos));
+            }
+            isChanging = !isBroadcasting;
+            broadcastAtNanos = isBroadcasting ? nowNanos : broadcastAtNanos;
+        }
+
+        void onDiskBusy() {
+            busySinceNanos = nowNanos;
+        }
+
+        /// Only a disk that is slow four times in a row excuses a longer timeout.
+        void onDiskCompletion() {
+            flushesNanos.removeFirst();
+            flushesNanos.add(nowNanos - busySinceNanos);
+            busySinceNanos = nowNanos;
+            slowFlushNanos = Math.max(slowFlushNanos, Collections.min(flushesNanos));
+        }
+
+        private long expectedDelayNanos() {
+            return Math.max(pauseNanos, FLUSHES_PER_CHANGE * slowFlushNanos);
+        }
 
         /// @param maxStepNanos the rest of a longer step is a pause of the process
         void advance(long toNanos, long maxStepNanos, boolean diskIsIdle) {
@@ -31,6 +67,8 @@ final class PeerSilence {
 
     /// Timeouts that may pass after the server's own, before it is late.
     private static final int SLACK_TIMEOUTS = 2;
+
+    private static final int FLUSHES_PER_CHANGE = 24;
 
     private final Time time;
     private final long timeoutNanos;
@@ -63,7 +101,7 @@ final class PeerSilence {
     /// Whether the server must have noticed the silence.
     boolean isOverdue() {
         return time.awakeNanos - heardAtAwakeNanos
-                > Math.max(timeoutNanos, 2 * Math.max(longestGapNanos, time.pauseNanos))
+                > Math.max(timeoutNanos, 2 * Math.max(longestGapNanos, time.expectedDelayNanos()))
                         + SLACK_TIMEOUTS * timeoutNanos;
     }
 }

@@ -57,6 +57,7 @@ public final class SilenceChecker implements SimulationListener {
         if (view.isForeign()) {
             return;
         }
+        time.setBroadcasting(server.isBroadcasting(), syncLimitNanos);
         onEvent(event);
         boolean stays = true;
         for (Effect effect : effects) {
@@ -80,6 +81,8 @@ public final class SilenceChecker implements SimulationListener {
         switch (event) {
             case Event.Tick(long nowNanos, long _) ->
                 time.advance(nowNanos, 2 * settings.heartbeatNanos(), isDiskIdle());
+            case Event.LogFlushed _, Event.EpochsSaved _, Event.LogTruncated _, Event.SnapshotInstalled _ ->
+                time.onDiskCompletion();
             case Event.FromLeader(LinkId link, var message) -> onLeaderPacket(link, message);
             case Event.FromLearner(LinkId _, PeerMessage.LearnerInfo info) -> awaited.remove(info.server());
             case Event.FromLearner(LinkId link, var _) -> onActivity(link);
@@ -118,6 +121,7 @@ public final class SilenceChecker implements SimulationListener {
 
     private void onEffect(Effect effect) {
         switch (effect) {
+            case Effect.StorageCommand _ when isDiskIdle() -> time.onDiskBusy();
             case Effect.ConnectToLeader(LinkId link, ServerId leader, long _) ->
                 following = new FollowerSilence(server, link, leader, time, settings);
             case Effect.ConnectToObserverMaster(LinkId link, ServerId master, long _) ->

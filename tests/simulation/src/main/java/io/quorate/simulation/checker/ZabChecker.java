@@ -268,7 +268,7 @@ public final class ZabChecker implements SimulationListener {
                 epochs.onSaveCurrentEpoch(server, current);
                 server.disk.saveEpochs(accepted, current);
             }
-            case Effect.TruncateLog(Zxid zxid) ->
+            case Effect.TruncateLog(Zxid zxid, var _) ->
                 server.disk.truncate(proposals.require(zxid, "truncates its log after", server));
             case Effect.InstallSnapshot(Tree tree) -> install(server, tree);
             case Effect.ReplaceState(Tree tree) -> install(server, tree);

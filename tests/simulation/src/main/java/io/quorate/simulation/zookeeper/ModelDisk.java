@@ -165,7 +165,7 @@ public final class ModelDisk implements ForeignServer {
                 currentEpoch = current;
                 done.accept(new Event.EpochsSaved(accepted, current));
             }
-            case Effect.TruncateLog(Zxid zxid) -> truncate(zxid, done);
+            case Effect.TruncateLog(Zxid zxid, var _) -> truncate(zxid, done);
             case Effect.InstallSnapshot(Tree tree) -> {
                 if (!bugs.contains(ZooKeeperBug.KEEPS_LOG_AFTER_SNAP)) {
                     log.clear();

@@ -235,7 +235,7 @@ final class CheckedServer implements ServerView {
             case Effect.InstallSnapshot(Tree tree) -> new Event.SnapshotInstalled(tree.zxid());
             case Effect.ReplaceState(Tree tree) -> new Event.SnapshotInstalled(tree.zxid());
             case Effect.TakeSnapshot(Tree tree) -> new Event.SnapshotTaken(tree.zxid());
-            case Effect.TruncateLog(Zxid zxid) -> new Event.TruncationRefused(zxid);
+            case Effect.TruncateLog(Zxid zxid, var _) -> new Event.TruncationRefused(zxid);
             default -> null;
         };
         if (answer == null) {

@@ -84,6 +84,18 @@ export const CONDITIONS = {
   'This server serves no clients: it is still synchronizing.': '该服务器仍在同步，暂不提供服务。',
   'Wait. If it starts over again and again, read its log, and raise initLimit.':
     '请等待。如果同步反复重来，请查看其日志并调大 initLimit。',
+  '%s %s': '%s%s',
+  'server %s': '服务器 %s',
+  'the quorum port of server %s': '服务器 %s 的集群通信端口',
+  'The name of %s does not resolve (%s).': '无法解析%s 的主机名（%s）。',
+  'The connection with %s fails (%s).': '无法连接%s（%s）。',
+  'The TLS handshake with %s fails (%s).': '与%s 的 TLS 握手失败（%s）。',
+  'The SASL login with %s fails (%s).': '与%s 的 SASL 认证失败（%s）。',
+  'Check the server.N line and DNS.': '请检查 server.N 配置和 DNS。',
+  'If that server runs, check its log, the network and the firewall.': '如果该服务器在运行，请检查其日志、网络和防火墙。',
+  'Check the certificates, the trust stores and sslQuorum on both servers.': '请检查两台服务器的证书、信任库和 sslQuorum。',
+  'Check the JAAS files and quorum.auth.* on both servers, and the KDC if there is one.':
+    '请检查两台服务器的 JAAS 文件和 quorum.auth.*；如果使用 Kerberos，还要检查 KDC。',
   '%s of %s voters can be reached': '%2$s 台投票服务器中有 %1$s 台可达',
   'This server has no leader, so clients can only read: %s.': '该服务器没有 leader，客户端只能读取：%s。',
   'This server has no leader and serves no clients: %s.': '该服务器没有 leader，无法提供服务：%s。',

@@ -1,5 +1,6 @@
 package io.quorate.sasl;
 
+import java.util.Objects;
 import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
@@ -11,6 +12,7 @@ public final class ClientExchange implements AutoCloseable {
 
     private final Login login;
     private final SaslClient client;
+    private @Nullable KerberosService kerberosService;
 
     /// @param principal the server's Kerberos principal, `service/host`
     /// @throws SaslException if the login lacks the credentials that the mechanism needs
@@ -27,6 +29,13 @@ public final class ClientExchange implements AutoCloseable {
             client = login.runAs(() -> mechanism.requireEnabled(Sasl.createSaslClient(
                     mechanisms, login.principal(), server.service(), server.host(), null, callbacks)));
         }
+    }
+
+    /// For a Kerberos login. Makes no DNS lookup for the service.
+    public ClientExchange(Login login, KerberosService service) throws SaslException {
+        this.login = login;
+        kerberosService = service;
+        client = login.runAs(() -> new KerberosClient(service, Objects.requireNonNull(login.principal())));
     }
 
     private static String userOf(Login login) throws SaslException {
@@ -49,6 +58,13 @@ public final class ClientExchange implements AutoCloseable {
     /// @throws SaslException if authentication fails
     public byte @Nullable [] evaluate(byte[] token) throws SaslException {
         return login.runAs(() -> client.evaluateChallenge(token));
+    }
+
+    /// The server has rejected the login. It may have a new key, so the next exchange gets a new ticket.
+    public void onRejected() {
+        if (kerberosService != null) {
+            login.discardTicketsFor(kerberosService);
+        }
     }
 
     /// Whether this side expects no more tokens.

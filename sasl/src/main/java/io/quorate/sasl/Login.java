@@ -237,6 +237,13 @@ public final class Login implements AutoCloseable {
         }
     }
 
+    void discardTicketsFor(KerberosService service) {
+        Subject current = Objects.requireNonNull(subject);
+        current.getPrivateCredentials(KerberosTicket.class).stream()
+                .filter(service::isServerOf)
+                .forEach(current.getPrivateCredentials()::remove);
+    }
+
     /// Returns the ticket-granting ticket, or null if there is none.
     private @Nullable KerberosTicket ticket() {
         return Objects.requireNonNull(subject).getPrivateCredentials(KerberosTicket.class).stream()

@@ -24,8 +24,11 @@ public final class ServerExchange implements AutoCloseable {
                     Mechanism.DIGEST_MD5.saslName(), service.protocol(), service.server(), null, callbacks));
         } else {
             Principal own = Principal.parse(principal);
+            // Java would look a host up in DNS, which an election must not need. Without a host, it accepts the
+            // tickets for this service that the login has a key for.
+            String host = service.equals(Service.PEERS) ? null : own.host();
             server = login.runAs(() -> Mechanism.GSSAPI.requireEnabled(
-                    Sasl.createSaslServer(Mechanism.GSSAPI.saslName(), own.service(), own.host(), null, callbacks)));
+                    Sasl.createSaslServer(Mechanism.GSSAPI.saslName(), own.service(), host, null, callbacks)));
         }
     }
 

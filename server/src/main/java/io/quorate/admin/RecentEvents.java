@@ -6,12 +6,14 @@ import io.quorate.model.ServerId;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Impasse;
 import io.quorate.replica.Status;
+import io.quorate.transport.PeerFailures;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Recent election events: role changes, votes, and lost or restored connections to other servers. Each event
@@ -24,6 +26,8 @@ public final class RecentEvents {
     private final Set<ServerId> disconnected = new HashSet<>();
     private @Nullable Status last;
     private volatile @Nullable Impasse impasse;
+    private volatile PeerFailures electionFailures = PeerFailures.ofElectionPort();
+    private volatile PeerFailures quorumFailures = PeerFailures.ofQuorumPort();
 
     public RecentEvents() {
         add("start", Sentence.of("The server starts."), new Fields());
@@ -38,6 +42,9 @@ public final class RecentEvents {
                 || before.isDedicatedLeader() != now.isDedicatedLeader()
                 || before.readOnly() != now.readOnly()
                 || !Objects.equals(before.leader(), now.leader())) {
+            if (now.isActive()) {
+                quorumFailures.clear();
+            }
             add(
                     "role",
                     Sentence.of("The server is %s and serves %s.", now.state(), served(now)),
@@ -102,6 +109,18 @@ public final class RecentEvents {
     /// Returns the servers that have sent a notification on an election connection that is still open.
     public synchronized List<ServerId> connectedPeers() {
         return known.stream().filter(server -> !disconnected.contains(server)).toList();
+    }
+
+    public void showFailuresOf(PeerFailures electionPort, PeerFailures quorumPort) {
+        electionFailures = electionPort;
+        quorumFailures = quorumPort;
+    }
+
+    /// The servers that have not answered lately, and the leaders to which this server could not connect since it
+    /// last served.
+    public List<PeerFailures.Current> peerFailures() {
+        return Stream.concat(electionFailures.current().stream(), quorumFailures.current().stream())
+                .toList();
     }
 
     /// Why the running voters elect no leader; null if no loss of data prevents it.

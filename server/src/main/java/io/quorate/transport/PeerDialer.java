@@ -1,23 +1,22 @@
 package io.quorate.transport;
 
-import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelFutureListener;
-import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
+import io.quorate.transport.sasl.PeerAuthentication;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Connects to one peer. It tries all addresses in parallel, each several times, and the first connection wins.
-/// Host names are resolved again for each attempt, on a separate thread, since that may block. Everything else
-/// runs on the event loop that will own the connection.
+/// It runs on the event loop that will own the connection.
 public final class PeerDialer {
     /// How often each address is tried, and the pause after a failure. The first pauses are shorter, since a
     /// new leader may open its port just after its followers first try to connect.
@@ -44,8 +43,11 @@ public final class PeerDialer {
     private final RetryPolicy retryPolicy;
     private final long deadlineNanos;
     private final Consumer<Channel> onConnected;
-    private final Consumer<String> onFailed;
+    private final Consumer<PeerFailure> onFailed;
     private final List<Channel> inFlight = new ArrayList<>();
+    private final List<TcpConnect> connects = new ArrayList<>();
+    private @Nullable PeerFailure lastFailure;
+    private Function<String, CompletableFuture<InetAddress>> names = HostNames.SYSTEM::lookUp;
     private int addressesLeft;
     private boolean done;
     private @Nullable Future<?> timeout;
@@ -60,7 +62,7 @@ public final class PeerDialer {
             RetryPolicy retryPolicy,
             long timeoutMillis,
             Consumer<Channel> onConnected,
-            Consumer<String> onFailed) {
+            Consumer<PeerFailure> onFailed) {
         this.loop = loop;
         this.setupSteps = List.copyOf(setupSteps);
         this.retryPolicy = retryPolicy;
@@ -69,15 +71,20 @@ public final class PeerDialer {
         this.onFailed = onFailed;
     }
 
+    /// Replaces {@link HostNames#lookUp}. It is asked again for each attempt.
+    public void resolveWith(Function<String, CompletableFuture<InetAddress>> other) {
+        names = other;
+    }
+
     /// Starts connecting. Must run on the event loop.
     public void start(List<InetSocketAddress> addresses) {
         addressesLeft = addresses.size();
         if (addresses.isEmpty()) {
-            fail("no address is known");
+            fail(new PeerFailure(PeerFailure.Cause.NAME, "no address is known"));
             return;
         }
-        addresses.forEach(address -> resolve(address, 1));
-        timeout = loop.schedule(() -> fail("timed out"), remainingMillis(), TimeUnit.MILLISECONDS);
+        addresses.forEach(address -> connect(address, 1));
+        timeout = loop.schedule(() -> fail(obstacle()), remainingMillis(), TimeUnit.MILLISECONDS);
     }
 
     /// Stops connecting without calling a callback. Must run on the event loop.
@@ -86,41 +93,45 @@ public final class PeerDialer {
         if (timeout != null) {
             timeout.cancel(false);
         }
+        List.copyOf(connects).forEach(TcpConnect::cancel);
         for (Channel channel : List.copyOf(inFlight)) {
             var unused = channel.close();
         }
     }
 
-    private void resolve(InetSocketAddress address, int attempt) {
-        if (done) {
-            return;
-        }
-        // A virtual thread would wait behind the TLS handshakes of all clients that reconnect after a failover.
-        Thread.ofPlatform().daemon().name("resolve " + address.getHostString()).start(() -> {
-            InetSocketAddress resolved = new InetSocketAddress(address.getHostString(), address.getPort());
-            EventLoops.execute(loop, () -> connect(address, resolved, attempt));
-        });
+    /// Whether a TCP connection is open, so that the peer may have acted on it.
+    public boolean isSettingUp() {
+        return !inFlight.isEmpty();
     }
 
-    private void connect(InetSocketAddress address, InetSocketAddress resolved, int attempt) {
+    /// Why there is no connection yet.
+    public PeerFailure obstacle() {
+        if (isSettingUp()) {
+            return inFlight.stream().anyMatch(PeerAuthentication::awaitsTicket)
+                    ? new PeerFailure(PeerFailure.Cause.LOGIN, "no answer from the KDC")
+                    : new PeerFailure(PeerFailure.Cause.CONNECTION, "no answer to the handshake");
+        }
+        return lastFailure != null || connects.isEmpty()
+                ? Objects.requireNonNullElse(lastFailure, PeerFailure.NO_ANSWER)
+                : connects.getFirst().obstacle();
+    }
+
+    private void connect(InetSocketAddress address, int attempt) {
         if (done) {
             return;
         }
-        if (resolved.isUnresolved()) {
-            retry(address, attempt, "the name " + address.getHostString() + " is not known");
-            return;
-        }
-        ChannelFuture connecting = new Bootstrap()
-                .group(loop)
-                .channel(Sockets.channelType())
-                .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.AUTO_READ, false)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Math.max(1, remainingMillis()))
-                .handler(new ChannelInboundHandlerAdapter())
-                .connect(resolved);
-        inFlight.add(connecting.channel());
-        var unused = connecting.addListener(
-                (ChannelFutureListener) done -> runNextStep(done, done.channel(), address, attempt, 0));
+        TcpConnect connect = new TcpConnect(loop, address, names);
+        connects.add(connect);
+        Future<Channel> connecting = connect.start();
+        var unused = connecting.addListener(ignored -> {
+            connects.remove(connect);
+            if (connecting.isSuccess()) {
+                inFlight.add(connecting.getNow());
+                runNextStep(connecting, connecting.getNow(), address, attempt, 0);
+            } else {
+                retry(address, attempt, PeerFailure.of(connecting.cause()));
+            }
+        });
     }
 
     /// Runs the next setup step, or finishes the attempt.
@@ -145,7 +156,7 @@ public final class PeerDialer {
         inFlight.remove(channel);
         if (!result.isSuccess()) {
             var unused = channel.close();
-            retry(address, attempt, String.valueOf(result.cause().getMessage()));
+            retry(address, attempt, PeerFailure.of(result.cause()));
         } else if (done) {
             var unused = channel.close();
         } else {
@@ -155,19 +166,20 @@ public final class PeerDialer {
         }
     }
 
-    private void retry(InetSocketAddress address, int attempt, String reason) {
+    private void retry(InetSocketAddress address, int attempt, PeerFailure reason) {
         if (done) {
             return;
         }
+        lastFailure = reason;
         int pauseMillis = retryPolicy.pauseMillisAfter(attempt);
         if (attempt < retryPolicy.count() && remainingMillis() > pauseMillis) {
-            var unused = loop.schedule(() -> resolve(address, attempt + 1), pauseMillis, TimeUnit.MILLISECONDS);
+            var unused = loop.schedule(() -> connect(address, attempt + 1), pauseMillis, TimeUnit.MILLISECONDS);
         } else if (--addressesLeft == 0) {
             fail(reason);
         }
     }
 
-    private void fail(String reason) {
+    private void fail(PeerFailure reason) {
         if (!done) {
             cancel();
             onFailed.accept(reason);

@@ -6,7 +6,6 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -105,14 +104,17 @@ public final class PeerListener {
         EventLoops.shutDown(acceptLoop);
     }
 
-    /// Resolves the name again for each attempt, on a separate thread, since that may be slow.
+    /// Resolves the name again for each attempt.
     private void resolveAndBind() {
-        Thread.ofVirtual().name("look up " + address.getHostString()).start(() -> {
-            InetSocketAddress resolved = ListenSockets.resolved(address);
-            if (resolved.isUnresolved()) {
-                failed(resolved, new UnknownHostException(address.getHostString()));
+        if (!address.isUnresolved()) {
+            tryBind(address);
+            return;
+        }
+        var unused = HostNames.SYSTEM.lookUp(address.getHostString()).whenComplete((host, unknown) -> {
+            if (unknown == null) {
+                tryBind(new InetSocketAddress(host, address.getPort()));
             } else {
-                tryBind(resolved);
+                failed(address, unknown);
             }
         });
     }

@@ -30,6 +30,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -126,7 +127,7 @@ public final class BackupCommand extends Subcommand {
             Tree tree = RestoredState.of(archive, PointInTime.END, progress).tree();
             Path file = temporary.resolve("snapshot");
             progress.show(() -> "Writing the snapshot");
-            SnapshotFile.write(Chapter.DISK, file, tree, SnapshotForm.PLAIN);
+            SnapshotFile.writeBesideLog(Chapter.DISK, file, tree, SnapshotForm.PLAIN);
             progress.hide();
             Files.copy(file, System.out);
             System.out.flush();
@@ -156,7 +157,7 @@ public final class BackupCommand extends Subcommand {
         }
         try {
             return PeerSecurityFactory.of(
-                    ConfigReader.peerTls(config), ConfigReader.peerSasl(config), ignored -> true, this::say);
+                    ConfigReader.peerTls(config), ConfigReader.peerSasl(config), Set::of, this::say);
         } catch (InvalidConfigException | UnusableKeysException | LoginFailure e) {
             throw new CommandException(String.valueOf(e.getMessage()));
         }

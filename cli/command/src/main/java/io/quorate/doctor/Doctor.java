@@ -16,6 +16,7 @@ import io.quorate.doctor.checks.HeapCheck;
 import io.quorate.doctor.checks.JvmOptionsCheck;
 import io.quorate.doctor.checks.LogFileCheck;
 import io.quorate.doctor.checks.MyIdCheck;
+import io.quorate.doctor.checks.PeerSecurityCheck;
 import io.quorate.doctor.checks.RunningEnsembleCheck;
 import io.quorate.doctor.checks.ServerListCheck;
 import io.quorate.doctor.checks.SnapshotCheck;
@@ -58,6 +59,7 @@ record Doctor(Findings findings, List<String> summary) {
         }
         ServerListCheck.check(configurations, findings);
         MyIdCheck.check(configurations, myId, findings);
+        PeerSecurityCheck.check(configurations, !addresses.isEmpty(), findings);
         Set<Path> seen = new HashSet<>();
         for (ConfiguredServer configured : configurations) {
             Path data = configured.data();

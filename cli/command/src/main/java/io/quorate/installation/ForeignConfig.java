@@ -5,6 +5,7 @@ import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.configuration.ServerConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import javax.security.auth.login.AppConfigurationEntry;
@@ -24,6 +25,7 @@ public record ForeignConfig(CheckedConfig checked, boolean jaasAssumed) {
             + " SERVER_JVMFLAGS=-Djava.security.auth.login.config=FILE.";
 
     private static final String JAAS = "java.security.auth.login.config";
+    private static final String KRB5_FILE = "java.security.krb5.conf";
 
     public ServerConfig config() {
         return checked.config();
@@ -31,6 +33,7 @@ public record ForeignConfig(CheckedConfig checked, boolean jaasAssumed) {
 
     /// @param flags the system properties of the server
     public static synchronized ForeignConfig read(Path file, Properties flags) throws InvalidConfigException {
+        adoptKerberosSettings(flags);
         String jaas = flags.getProperty(JAAS, "");
         if (!jaas.isEmpty() && Files.isReadable(Path.of(jaas))) {
             return new ForeignConfig(read(file, flags, jaas, null), false);
@@ -43,13 +46,42 @@ public record ForeignConfig(CheckedConfig checked, boolean jaasAssumed) {
         }
     }
 
+    /// Java reads them once for the whole process, so the first ones stay.
+    private static void adoptKerberosSettings(Properties flags) {
+        for (String key : List.of(KRB5_FILE, "java.security.krb5.realm", "java.security.krb5.kdc")) {
+            String value = flags.getProperty(key);
+            if (value != null
+                    && System.getProperty(key) == null
+                    && (!key.equals(KRB5_FILE) || Files.isReadable(Path.of(value)))) {
+                System.setProperty(key, value);
+            }
+        }
+    }
+
+    /// Work that needs a JAAS configuration.
+    public interface JaasAction<T, E extends Exception> {
+        T run() throws E;
+    }
+
+    /// Runs `action` with the JAAS file that the server's `flags` name, or else with that of this process.
+    public static synchronized <T, E extends Exception> T withJaasOf(Properties flags, JaasAction<T, E> action)
+            throws E {
+        String jaas = flags.getProperty(JAAS, "");
+        return !jaas.isEmpty() && Files.isReadable(Path.of(jaas)) ? with(jaas, null, action) : action.run();
+    }
+
     /// @param sections null for those of the file `jaas`
     private static CheckedConfig read(Path file, Properties flags, String jaas, @Nullable Configuration sections)
             throws InvalidConfigException {
+        return with(jaas, sections, () -> CheckedConfig.read(file, flags));
+    }
+
+    private static <T, E extends Exception> T with(
+            String jaas, @Nullable Configuration sections, JaasAction<T, E> action) throws E {
         String own = System.setProperty(JAAS, jaas);
         Configuration.setConfiguration(sections);
         try {
-            return CheckedConfig.read(file, flags);
+            return action.run();
         } finally {
             if (own == null) {
                 System.clearProperty(JAAS);

@@ -3,6 +3,7 @@ package io.quorate.migrate;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.ClientOption;
 import io.quorate.command.CommandException;
+import io.quorate.command.ServerLogging;
 import io.quorate.command.ServerOption;
 import io.quorate.command.Subcommand;
 import io.quorate.doctor.findings.Findings;
@@ -121,6 +122,7 @@ public final class MigrateCommand extends Subcommand {
     @Override
     protected int run() throws InterruptedException {
         blameArguments(true);
+        ServerLogging.turnOff();
         try {
             if (heap != null && heap <= 0) {
                 throw new CommandException("--heap is " + heap + "; expected a number of megabytes, at least 1.");

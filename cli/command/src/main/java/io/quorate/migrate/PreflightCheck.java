@@ -3,6 +3,7 @@ package io.quorate.migrate;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.LocalFiles;
 import io.quorate.command.Sentences;
+import io.quorate.doctor.checks.PeerSecurityCheck;
 import io.quorate.doctor.checks.RunningEnsembleCheck;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ApacheAdminServer;
@@ -12,6 +13,7 @@ import io.quorate.migrate.MigrationPlan.Planned;
 import io.quorate.probe.RunningServer;
 import io.quorate.probe.ServerEntry;
 import io.quorate.runtime.configuration.InvalidConfigException;
+import io.quorate.runtime.configuration.ServerConfig;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -52,7 +54,7 @@ record PreflightCheck(MigrationPlan plan, Direction direction, EnsembleStatus en
 
     // ---- configurations
 
-    private List<ConfiguredServer> configurations() throws IOException {
+    private List<ConfiguredServer> configurations() throws IOException, InterruptedException {
         List<ConfiguredServer> configurations = new ArrayList<>();
         for (Planned server : plan.servers()) {
             Path config = server.config();
@@ -69,6 +71,7 @@ record PreflightCheck(MigrationPlan plan, Direction direction, EnsembleStatus en
             buffer(configured, file);
             if (direction == Direction.TO_QUORATE) {
                 supported(server, config, configured, file);
+                peerSecurity(server, configured);
             } else {
                 knownToApache(configured, file);
             }
@@ -125,6 +128,16 @@ record PreflightCheck(MigrationPlan plan, Direction direction, EnsembleStatus en
                     "There is a java.env beside it.",
                     "Run 'quorate doctor " + config
                             + "' on its machine: it knows the options that Java no longer has.");
+        }
+    }
+
+    /// A server is on this machine if its myid is.
+    private void peerSecurity(Planned server, ConfiguredServer configured) throws InterruptedException {
+        ServerConfig config = configured.config();
+        if (config != null && config.membership().self().value() == server.id()) {
+            PeerSecurityCheck.check(List.of(configured), true, findings);
+        } else {
+            PeerSecurityCheck.noteOtherMachine(configured, findings);
         }
     }
 

@@ -14,6 +14,8 @@ import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.peers.PeerSecurityFactory;
 import io.quorate.sasl.LoginFailure;
 import io.quorate.transport.Inbox;
+import io.quorate.transport.PeerFailure;
+import io.quorate.transport.PeerFailures;
 import io.quorate.transport.PeerSecurity;
 import io.quorate.transport.election.ElectionPort;
 import io.quorate.transport.election.ElectionSettings;
@@ -24,6 +26,7 @@ import io.quorate.zab.quorum.Member;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +46,11 @@ public final class MemberSurvey {
 
     /// Limits `cnxTimeout` where the members are expected to be down.
     private static final int BRIEF_TIMEOUT_MILLIS = 2_000;
+
+    /// The default of `cnxTimeout`. A shorter one may not suffice for the first handshake of a command.
+    private static final int TRIAL_TIMEOUT_MILLIS = 5_000;
+
+    private static final int POLL_MILLIS = 20;
 
     private final Map<ServerId, List<InetSocketAddress>> addresses = new TreeMap<>();
     private final Map<ServerId, CompletableFuture<ElectionNotification>> replies = new TreeMap<>();
@@ -117,24 +125,73 @@ public final class MemberSurvey {
         return ensemble.isQuorum(serving.keySet()) ? serving : Map.of();
     }
 
+    /// A member that has not replied.
+    ///
+    /// @param isOpen whether its election port accepts connections
+    public record Unanswered(ServerId server, PeerFailure failure, boolean isOpen) {}
+
+    /// Connects to each other member as a server would, and returns the failures.
+    public static List<Unanswered> tryConnections(ServerConfig.Membership membership, PeerSecurity security)
+            throws InterruptedException {
+        var survey = new MemberSurvey(membership, server -> !server.equals(membership.self()), TRIAL_TIMEOUT_MILLIS);
+        return Concurrently.ask(survey.addresses.keySet(), server -> survey.tryConnection(server, security)).stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /// Each member has its own port, so that a rejected attempt is not repeated while another member is slow.
+    private Optional<Unanswered> tryConnection(ServerId server, PeerSecurity security) throws InterruptedException {
+        PeerFailure failure = PeerFailure.NO_ANSWER;
+        boolean isOpen = false;
+        try (ElectionPort port = dialingPort(security)) {
+            for (int millis = 0; millis < 2 * timeoutMillis; millis += POLL_MILLIS) {
+                if (millis % (timeoutMillis / 2) == 0) {
+                    port.notify(server, question());
+                }
+                Thread.sleep(POLL_MILLIS);
+                if (replyOf(server).isDone()) {
+                    return Optional.empty();
+                }
+                for (PeerFailures.Current current : port.failures().current()) {
+                    failure = current.failure();
+                    isOpen = isOpen || isReachable(server);
+                    if (!isOpen || failure.cause() != PeerFailure.Cause.CONNECTION) {
+                        return Optional.of(new Unanswered(server, failure, isOpen));
+                    }
+                }
+            }
+        }
+        return Optional.of(new Unanswered(server, failure, true));
+    }
+
     private static PeerSecurity security(ServerConfig config) {
         try {
-            return PeerSecurityFactory.of(config.peerTls(), config.peerSasl(), host -> true, news -> {});
+            return PeerSecurityFactory.of(config.peerTls(), config.peerSasl(), Set::of, news -> {});
         } catch (UnusableKeysException | LoginFailure e) {
             throw new CommandException("Cannot ask the other servers: " + e.getMessage());
         }
     }
 
-    private List<MemberState> ask(PeerSecurity security, Set<ServerId> lost) throws InterruptedException {
+    /// The port never listens.
+    private ElectionPort dialingPort(PeerSecurity security) {
         Inbox inbox = event -> {
             if (event instanceof Event.NotificationReceived(ServerId from, var reply)) {
                 replyOf(from).complete(reply);
             }
         };
         var settings = new ElectionSettings(asker, 1, timeoutMillis, timeoutMillis, false);
-        // The port never listens, and only dials.
-        try (ElectionPort port = new ElectionPort(settings, security, inbox)) {
-            port.setMembers(addresses);
+        ElectionPort port = new ElectionPort(settings, security, inbox);
+        port.setMembers(addresses);
+        return port;
+    }
+
+    private ElectionNotification question() {
+        return new ElectionNotification(
+                ServerState.LOOKING, new Vote(asker, Zxid.UNKNOWN, 0, 0), FORMAT_WITHOUT_CONFIG, "");
+    }
+
+    private List<MemberState> ask(PeerSecurity security, Set<ServerId> lost) throws InterruptedException {
+        try (ElectionPort port = dialingPort(security)) {
             return Concurrently.ask(addresses.keySet(), server -> ask(port, server, lost.contains(server)));
         }
     }
@@ -144,10 +201,9 @@ public final class MemberSurvey {
         if (!isReachable(server)) {
             return MemberState.of(server, MemberState.Kind.UNREACHABLE);
         }
-        var vote = new Vote(asker, Zxid.UNKNOWN, 0, 0);
         // A looking server limits its replies to non-members, so the question is repeated.
         for (int tries = 0; tries < 4; tries++) {
-            port.notify(server, new ElectionNotification(ServerState.LOOKING, vote, FORMAT_WITHOUT_CONFIG, ""));
+            port.notify(server, question());
             try {
                 return MemberState.of(server, replyOf(server).get(timeoutMillis / 2, TimeUnit.MILLISECONDS));
             } catch (TimeoutException ignored) {

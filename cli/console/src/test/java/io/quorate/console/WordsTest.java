@@ -42,7 +42,8 @@ final class WordsTest {
 
     @Test
     void everySentenceOfAConditionHasAChineseOne() {
-        String checks = read(ADMIN.resolve("io/quorate/admin/conditions"), ".java");
+        String checks = read(ADMIN.resolve("io/quorate/admin/conditions"), ".java")
+                + read(ADMIN.resolve("io/quorate/transport"), ".java");
         Set<String> sentences = found(SENTENCE, checks);
         assertThat(sentences).isNotEmpty();
         assertThat(words(read(PAGES.resolve("words/conditions.js")))).containsExactlyInAnyOrderElementsOf(sentences);

@@ -6,10 +6,13 @@ import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Impasse;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.Status;
+import io.quorate.transport.PeerFailure;
+import io.quorate.transport.PeerFailures;
 import io.quorate.transport.quorum.LearnerConnection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Whether this server serves clients, and whether the other servers keep up.
@@ -19,6 +22,7 @@ public record EnsembleCheck(
         ServerId self,
         Supplier<Status> statuses,
         Supplier<List<ServerId>> connectedPeers,
+        Supplier<List<PeerFailures.Current>> failures,
         Supplier<@Nullable Impasse> impasses,
         Supplier<List<LearnerConnection>> observers,
         boolean hasOracle)
@@ -41,7 +45,7 @@ public record EnsembleCheck(
         }
         List<ServerId> missing = new ArrayList<>();
         List<ServerId> lagging = new ArrayList<>();
-        List<ServerId> connected = connectedPeers.get();
+        List<ServerId> connected = reachedPeers();
         for (ServerId voter : votersOutOfSync(status)) {
             if (!connected.contains(voter) && !voter.equals(self)) {
                 missing.add(voter);
@@ -61,6 +65,32 @@ public record EnsembleCheck(
         return found;
     }
 
+    /// The connection to a dead machine stays open for long.
+    private List<ServerId> reachedPeers() {
+        List<ServerId> reached = new ArrayList<>(connectedPeers.get());
+        failures.get().forEach(failed -> reached.remove(failed.server()));
+        return reached;
+    }
+
+    /// Adds to the advice why these servers cannot be reached. The description stays the same while attempts fail
+    /// in different ways.
+    private Sentence withCauses(List<ServerId> servers, Sentence advice) {
+        List<PeerFailures.Current> found = failures.get().stream()
+                .filter(failed -> servers.contains(failed.server()))
+                .toList();
+        return Stream.of(
+                        found.stream().map(PeerFailures.Current::description),
+                        found.stream()
+                                .map(PeerFailures.Current::failure)
+                                .filter(failure -> failure.cause() != PeerFailure.Cause.CONNECTION)
+                                .map(PeerFailure::advice)
+                                .distinct(),
+                        Stream.of(advice))
+                .flatMap(sentences -> sentences)
+                .reduce((first, second) -> Sentence.of("%s %s", first, second))
+                .orElseThrow();
+    }
+
     private Condition notServing(Status status) {
         if (status.memory().excessiveBytes() > 0) {
             return ConditionKind.NOT_SERVING.with(
@@ -70,9 +100,12 @@ public record EnsembleCheck(
         if (status.standalone() || status.state() != ServerState.LOOKING) {
             return ConditionKind.NOT_SERVING.with(
                     Sentence.of("This server serves no clients: it is still synchronizing."),
-                    Sentence.of("Wait. If it starts over again and again, read its log, and raise initLimit."));
+                    withCauses(
+                            Stream.ofNullable(status.leader()).toList(),
+                            Sentence.of(
+                                    "Wait. If it starts over again and again, read its log, and raise initLimit.")));
         }
-        List<ServerId> connected = connectedPeers.get();
+        List<ServerId> connected = reachedPeers();
         List<ServerId> reached = status.config().voterIds().stream()
                 .filter(voter -> voter.equals(self) || connected.contains(voter))
                 .toList();
@@ -100,11 +133,12 @@ public record EnsembleCheck(
         List<ServerId> withData = reached.stream()
                 .filter(voter -> !status.rejoining().servers().contains(voter))
                 .toList();
-        return status.config().isQuorum(withData)
+        Sentence advice = status.config().isQuorum(withData)
                 ? Sentence.of(
                         "Read this server's log: it says what the server waits for. Check that the quorum ports can be reached.")
                 : Sentence.of(
                         "Start the missing servers. If they run, wait a moment, and then check the network. If they cannot return, see docs/troubleshooting.md#the-majority-is-lost.");
+        return withCauses(status.config().voterIds(), advice);
     }
 
     /// With an oracle, one of two voters can go on alone.
@@ -145,12 +179,15 @@ public record EnsembleCheck(
                 .toList();
     }
 
-    private static Condition missing(List<ServerId> servers) {
+    private Condition missing(List<ServerId> servers) {
         return ConditionKind.VOTER_MISSING.with(
                 servers.size() == 1
                         ? Sentence.of("Server %s is down or unreachable.", servers.getFirst())
                         : Sentence.of("Servers %s are down or unreachable.", Amounts.list(servers)),
-                Sentence.of("Start what is down, or check the network. Replace a server that is lost for good."));
+                withCauses(
+                        servers,
+                        Sentence.of(
+                                "Start what is down, or check the network. Replace a server that is lost for good.")));
     }
 
     private static Condition lagging(List<ServerId> servers) {

@@ -106,6 +106,7 @@ final class SaslSection {
                 serverSection,
                 server,
                 values.text("quorum.auth.kerberos.servicePrincipal"),
-                renewal(values));
+                renewal(values),
+                values.flag("kerberos.canonicalizeHostNames"));
     }
 }

@@ -214,8 +214,20 @@ public record ServerConfig(
     /// @param server the JAAS section for incoming connections
     /// @param required whether unauthenticated servers are rejected
     /// @param principal the Kerberos service principal of the servers
+    /// @param canonicalizesHosts whether principals have the canonical names of the hosts in the `server.N` lines
     public record PeerSasl(
-            @Nullable String learner, String server, boolean required, String principal, Login.Renewal renewal) {}
+            @Nullable String learner,
+            String server,
+            boolean required,
+            String principal,
+            Login.Renewal renewal,
+            boolean canonicalizesHosts) {
+        /// Without canonical names, as in releases before 0.6.0.
+        public PeerSasl(
+                @Nullable String learner, String server, boolean required, String principal, Login.Renewal renewal) {
+            this(learner, server, required, principal, renewal, false);
+        }
+    }
 
     /// Limits that delay or reject clients under load. All are off by default.
     ///

@@ -91,6 +91,7 @@ public final class ConditionMonitor {
                         membership.self(),
                         stats::status,
                         stats.recentEvents()::connectedPeers,
+                        stats.recentEvents()::peerFailures,
                         stats.recentEvents()::impasse,
                         stats::observers,
                         membership.oracle() != null),

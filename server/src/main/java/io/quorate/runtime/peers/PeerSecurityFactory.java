@@ -8,26 +8,28 @@ import io.quorate.sasl.LoginFailure;
 import io.quorate.sasl.LoginListener;
 import io.quorate.transport.PeerSecurity;
 import io.quorate.transport.sasl.PeerAuthentication;
+import io.quorate.transport.sasl.PeerPrincipals;
 import io.quorate.transport.tls.Certificates;
 import io.quorate.transport.tls.Encryption;
 import io.quorate.transport.tls.UnusableKeysException;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Builds the TLS and SASL setup for connections between servers.
 public final class PeerSecurityFactory {
     private PeerSecurityFactory() {}
 
-    /// @param knownHosts tests whether a host name belongs to the ensemble
+    /// @param knownHosts the hosts of the ensemble, whose Kerberos principals are accepted
     /// @throws UnusableKeysException if a key store or trust store is unusable; the message names the file
     /// @throws LoginFailure if a JAAS login fails; the message names the section
     public static PeerSecurity of(
-            @Nullable PeerTls tls, @Nullable PeerSasl sasl, Predicate<String> knownHosts, LoginListener listener)
+            @Nullable PeerTls tls, @Nullable PeerSasl sasl, Supplier<Set<String>> knownHosts, LoginListener listener)
             throws UnusableKeysException, LoginFailure {
         return new PeerSecurity(encryption(tls), saslSetup(sasl, knownHosts, listener));
     }
 
-    private static Encryption encryption(@Nullable PeerTls tls) throws UnusableKeysException {
+    public static Encryption encryption(@Nullable PeerTls tls) throws UnusableKeysException {
         if (tls == null) {
             return Encryption.NONE;
         }
@@ -35,17 +37,18 @@ public final class PeerSecurityFactory {
         return tls.unified() ? encryption.orPlain(!tls.encrypted()) : encryption;
     }
 
-    private static PeerAuthentication saslSetup(
-            @Nullable PeerSasl sasl, Predicate<String> knownHosts, LoginListener listener) throws LoginFailure {
+    public static PeerAuthentication saslSetup(
+            @Nullable PeerSasl sasl, Supplier<Set<String>> knownHosts, LoginListener listener) throws LoginFailure {
         if (sasl == null) {
             return PeerAuthentication.NONE;
         }
         String learner = sasl.learner();
+        var principals = new PeerPrincipals(sasl.principal(), sasl.canonicalizesHosts());
         return new PeerAuthentication(
                 learner == null ? null : Login.of(learner, sasl.renewal(), listener),
                 Login.of(sasl.server(), sasl.renewal(), listener),
                 sasl.required(),
-                sasl.principal(),
-                new KnownHosts(knownHosts));
+                principals,
+                new KnownHosts(host -> principals.isAmong(host, knownHosts.get())));
     }
 }

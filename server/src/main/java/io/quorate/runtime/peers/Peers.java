@@ -9,6 +9,7 @@ import io.quorate.protocol.peer.PeerReport;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.GuardSettings;
+import io.quorate.replica.leader.Learner;
 import io.quorate.runtime.configuration.ConfiguredGuards;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.LogScanner;
@@ -17,6 +18,7 @@ import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.sasl.LoginFailure;
 import io.quorate.sasl.LoginListener;
 import io.quorate.transport.Inbox;
+import io.quorate.transport.PeerFailures;
 import io.quorate.transport.PeerSecurity;
 import io.quorate.transport.SocketLoops;
 import io.quorate.transport.election.ElectionPort;
@@ -61,6 +63,8 @@ public final class Peers {
     private final QuorumPort quorum;
     private final PeerSecurity security;
     private final LogScanner scanner;
+    private final CredentialWatch credentials;
+    private final PeerFailures quorumFailures = PeerFailures.ofQuorumPort();
     private final Map<ServerId, PeerReport> reports = new ConcurrentHashMap<>();
     private final Set<ServerId> withoutHealing = ConcurrentHashMap.newKeySet();
     private volatile Configurations configurations;
@@ -106,7 +110,10 @@ public final class Peers {
                     } else if (event instanceof Event.NotificationReceived(ServerId peer, var notification)
                             && !peer.equals(membership.self())) {
                         onReport(peer, notification.report());
-                        recentEvents.onPeerMessage(peer);
+                        // The end of a command's connection is no loss.
+                        if (peer.value() < Learner.FIRST_BACKUP_ID || configurations.member(peer) != null) {
+                            recentEvents.onPeerMessage(peer);
+                        }
                     }
                     inbox.post(event);
                 });
@@ -120,6 +127,15 @@ public final class Peers {
                 security,
                 inbox,
                 zxid -> new BoundedTreeReceiver(zxid, forms, appliedTree.get(), capacityBytes(inEffect.get())));
+        credentials = new CredentialWatch(security, this::hostsOfConnectedVoters, election::setLacksCredentials);
+        recentEvents.showFailuresOf(election.failures(), quorumFailures);
+    }
+
+    private List<String> hostsOfConnectedVoters() {
+        return configurations.current().members().values().stream()
+                .filter(member -> member.votes() && reports.containsKey(member.server()))
+                .map(member -> member.address().host())
+                .toList();
     }
 
     /// A voter tries to load any tree, as the quorum may need it.
@@ -134,7 +150,7 @@ public final class Peers {
 
     private PeerSecurity security(ServerConfig config, LoginListener logins) {
         try {
-            return PeerSecurityFactory.of(config.peerTls(), config.peerSasl(), host -> hosts.contains(host), logins);
+            return PeerSecurityFactory.of(config.peerTls(), config.peerSasl(), () -> hosts, logins);
         } catch (UnusableKeysException | LoginFailure e) {
             throw new ComponentStartException(FailureKind.INVALID_CONFIGURATION, e);
         }
@@ -144,6 +160,7 @@ public final class Peers {
     public void start() {
         listen();
         onReconfigured(configurations);
+        credentials.start();
     }
 
     /// @throws io.quorate.transport.PortUnavailableException if the election port is in use
@@ -196,6 +213,7 @@ public final class Peers {
                 .flatMap(member -> member.addresses().stream())
                 .map(PeerAddress::host)
                 .collect(Collectors.toUnmodifiableSet());
+        security.sasl().prefetchPrincipals(hosts);
         rebind(next.listeningEntryOf(membership.self()));
         election.setMembers(electionAddresses(next));
     }
@@ -224,6 +242,7 @@ public final class Peers {
             return;
         }
         stopped = true;
+        credentials.stop();
         election.close();
         quorum.close();
         scanner.stop();
@@ -243,7 +262,11 @@ public final class Peers {
     }
 
     public void connect(Effect.ConnectToLeader command) {
-        quorum.dial(command.link(), addresses(command.leader(), PeerAddress::quorumPort), command.timeoutMillis());
+        quorum.dial(
+                command.link(),
+                addresses(command.leader(), PeerAddress::quorumPort),
+                command.timeoutMillis(),
+                failure -> quorumFailures.add(command.leader(), failure));
     }
 
     /// Assumes that all followers use the same `observerMasterPort` as this server.
@@ -251,7 +274,8 @@ public final class Peers {
         quorum.dial(
                 command.link(),
                 addresses(command.master(), ignored -> membership.observerMasterPort()),
-                command.timeoutMillis());
+                command.timeoutMillis(),
+                failure -> quorumFailures.add(command.master(), failure));
     }
 
     /// Checks whether the log files hold the txns that a learner has missed.

@@ -3,14 +3,19 @@ package io.quorate.transport.election;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.util.concurrent.Future;
+import io.quorate.transport.PeerFailure;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /// Lets the peer close a connection that has carried only a hello. With TLS 1.3 the peer still sends a session
 /// ticket. A closed socket would answer that with a reset, and the peer would lose the hello.
 final class AwaitedClose extends SimpleChannelInboundHandler<Object> {
     private final int timeoutMillis;
+    private final Consumer<PeerFailure> onRejected;
 
-    AwaitedClose(int timeoutMillis) {
+    /// @param onRejected with TLS 1.3, the peer rejects a certificate only after the handshake seems complete
+    AwaitedClose(int timeoutMillis, Consumer<PeerFailure> onRejected) {
+        this.onRejected = onRejected;
         this.timeoutMillis = timeoutMillis;
     }
 
@@ -31,6 +36,10 @@ final class AwaitedClose extends SimpleChannelInboundHandler<Object> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        PeerFailure failure = PeerFailure.of(cause);
+        if (failure.cause() == PeerFailure.Cause.CERTIFICATE) {
+            onRejected.accept(failure);
+        }
         var unused = context.close();
     }
 }

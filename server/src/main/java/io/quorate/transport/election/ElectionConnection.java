@@ -9,7 +9,9 @@ import io.netty.util.concurrent.Future;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.peer.ElectionCodec;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.replica.Event;
+import io.quorate.transport.PeerFailure;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +69,15 @@ final class ElectionConnection extends ByteToMessageDecoder {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        close(cause.toString());
+        PeerFailure failure = PeerFailure.of(cause);
+        if (!closed && peer == null) {
+            port.onRefused(channel, failure);
+        } else if (!closed && peer != null && failure.cause() != PeerFailure.Cause.CONNECTION) {
+            peer.onFailure(failure);
+        }
+        // If the connection has merely broken, the next attempt shows whether that lasts.
+        closed = true;
+        var unused = channel.close();
     }
 
     /// The length of the hello at the start of `in`; -1 if more bytes are needed to tell.
@@ -98,7 +108,17 @@ final class ElectionConnection extends ByteToMessageDecoder {
             throw new MalformedException(
                     "notification of length " + length + "; expected 1 to " + ElectionCodec.MAX_NOTIFICATION_BYTES);
         }
-        if (in.readableBytes() >= Integer.BYTES + length) {
+        if (in.readableBytes() < Integer.BYTES + length) {
+            return;
+        }
+        if (length == Pings.FRAME_BYTES) {
+            int flags = in.skipBytes(Integer.BYTES).readByte();
+            Pings pings = from.onInput(channel, true);
+            if (pings != null) {
+                pings.onFrame(flags);
+                port.reviewCredentials();
+            }
+        } else {
             postNotification(
                     from, ByteBufUtil.getBytes(in.skipBytes(Integer.BYTES).readSlice(length)));
         }
@@ -118,8 +138,9 @@ final class ElectionConnection extends ByteToMessageDecoder {
                             String.valueOf(e.getMessage()));
             return;
         }
-        from.onNotification();
-        port.inbox().post(new Event.NotificationReceived(from.peer(), notification));
+        if (from.onInput(channel, notification.capabilities().has(PeerCapabilities.Feature.ELECTION_PINGS)) != null) {
+            port.inbox().post(new Event.NotificationReceived(from.peer(), notification));
+        }
     }
 
     private void close(String reason) {

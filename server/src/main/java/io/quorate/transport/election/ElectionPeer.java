@@ -8,14 +8,18 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.quorate.model.ServerId;
+import io.quorate.protocol.JuteWriter;
+import io.quorate.protocol.peer.ElectionCodec;
+import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.ServerState;
+import io.quorate.transport.EventLoops;
 import io.quorate.transport.PeerDialer;
+import io.quorate.transport.PeerFailure;
 import io.quorate.transport.tls.Encryption;
 import java.net.InetSocketAddress;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,31 +32,39 @@ import org.slf4j.LoggerFactory;
 ///
 /// A notification is a state, so only the newest one matters. It is sent again on each new connection, since it
 /// may have been lost on the old one.
+///
+/// A connection that does not answer its {@link Pings} stays until another is open. A slow peer then costs only a
+/// handshake, and the replica is told of no loss.
 final class ElectionPeer {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionPeer.class);
     private static final int MIN_PAUSE_MILLIS = 200;
     private static final int MAX_PAUSE_MILLIS = 3_000;
-    private static final int MAX_FORMER_ADDRESSES = 8;
 
     private final ElectionPort port;
     private final EventLoop loop;
     private final ServerId peer;
 
-    private List<InetSocketAddress> configured = List.of();
-    private List<InetSocketAddress> helloAddresses = List.of();
-
-    /// The peer's addresses in earlier configurations, unless another server has them now. The peer may have
-    /// missed the reconfiguration.
-    private final LinkedHashSet<InetSocketAddress> formerAddresses = new LinkedHashSet<>();
+    private final PeerAddresses known = new PeerAddresses();
 
     private @Nullable Channel channel;
+    private @Nullable Pings pings;
+
+    /// Whether `channel` is to be replaced.
+    private boolean isSuspect;
+
+    /// Whether the peer has closed `channel` while its replacement was being set up.
+    private boolean hasUnreportedLoss;
+
+    /// Whether a dial has succeeded, and neither an answer nor an error has followed.
+    private boolean isHelloUnanswered;
+
     private @Nullable PeerDialer dialer;
     private @Nullable ScheduledFuture<?> nextDial;
     private int pauseMillis = MIN_PAUSE_MILLIS;
-    private int dials;
 
     private byte @Nullable [] newest;
     private long newestNumber;
+    private long lastRound = -1;
     private boolean delivered;
     private boolean writing;
 
@@ -66,24 +78,17 @@ final class ElectionPeer {
     ///
     /// @param taken the addresses of all servers in the same configuration
     void configure(List<InetSocketAddress> addresses, Set<InetSocketAddress> taken) {
-        List<InetSocketAddress> before = configured;
-        configured = List.copyOf(addresses);
-        formerAddresses.addAll(before);
-        formerAddresses.removeAll(taken);
-        while (formerAddresses.size() > MAX_FORMER_ADDRESSES) {
-            formerAddresses.removeFirst();
-        }
-        if (configured.isEmpty()) {
+        boolean hasMoved = known.configure(addresses, taken);
+        if (!isConfigured()) {
             stopDialing();
-        } else if (!configured.containsAll(before)) {
+            port.failures().remove(peer);
+        } else if (hasMoved) {
             onAddressChanged();
         }
     }
 
     /// The peer's address has changed, so a connection to the old address may now lead to another server.
     private void onAddressChanged() {
-        helloAddresses = List.of();
-        dials = 0;
         pauseMillis = MIN_PAUSE_MILLIS;
         boolean dialing = dialer != null || nextDial != null;
         stopDialing();
@@ -102,7 +107,7 @@ final class ElectionPeer {
     }
 
     boolean isConfigured() {
-        return !configured.isEmpty();
+        return known.isConfigured();
     }
 
     boolean isConnected() {
@@ -111,16 +116,27 @@ final class ElectionPeer {
 
     // ---- sending
 
-    /// @param frame includes the length prefix; replaces any frame that has not been sent yet
-    void send(byte[] frame) {
-        newest = frame;
+    /// Replaces any notification that has not been sent yet.
+    void send(ElectionNotification notification) {
+        JuteWriter frame = new JuteWriter();
+        frame.writeBuffer(ElectionCodec.write(notification));
+        newest = frame.toByteArray();
         newestNumber++;
         delivered = false;
         if (channel != null) {
             write(channel);
-        } else {
-            dialSoon();
         }
+        boolean isLooking = notification.state() == ServerState.LOOKING;
+        boolean isNeeded = isLooking || notification.suspectsLeader();
+        if (isNeeded) {
+            markNeeded();
+        }
+        if (pings == null || isSuspect) {
+            dialSoon();
+        } else if (isNeeded) {
+            pings.onNeeded(isLooking && notification.vote().round() != lastRound);
+        }
+        lastRound = notification.vote().round();
     }
 
     private void write(Channel to) {
@@ -149,9 +165,18 @@ final class ElectionPeer {
 
     /// Makes `kept` the connection to the peer, and closes the previous one.
     void keep(Channel kept) {
-        disconnect();
+        Channel old = detach();
+        if (old != null) {
+            // The peer closes it when it has read the hello. An earlier close would look like a crash of this server.
+            long graceMillis = kept.parent() == null ? MAX_PAUSE_MILLIS : 0;
+            EventLoops.schedule(loop, TimeUnit.MILLISECONDS.toNanos(graceMillis), () -> {
+                var unusedEnd = old.close();
+            });
+        }
         stopDialing();
+        hasUnreportedLoss = false;
         channel = kept;
+        pings = new Pings(port, kept, this::onUnanswered);
         delivered = false;
         writing = false;
         var unused = kept.closeFuture().addListener(ignored -> lost(kept));
@@ -161,25 +186,75 @@ final class ElectionPeer {
     /// A peer with a smaller id has sent its hello, so this server dials back. A non-member gets
     /// one attempt for each hello.
     void dialBack(List<InetSocketAddress> addresses) {
-        disconnect();
-        helloAddresses = addresses;
-        dials = 0;
+        isSuspect = true;
+        known.onHello(addresses);
+        markNeeded();
         if (isConfigured()) {
             dialNow();
         } else if (dialer == null && !addresses.isEmpty() && !port.isClosed()) {
+            disconnect();
             dial(addresses);
         }
     }
 
-    /// The peer has sent a valid notification, so the back-off is reset.
-    void onNotification() {
+    /// The peer has sent a valid frame, so the back-off is reset.
+    ///
+    /// @return null if `from` has been replaced, so that the frame may be outdated
+    @Nullable
+    Pings onInput(Channel from, boolean answersPings) {
+        if (pings == null || !from.equals(channel)) {
+            return null;
+        }
+        pings.onInput(answersPings);
         pauseMillis = MIN_PAUSE_MILLIS;
-        formerAddresses.clear();
+        known.onAnswer();
+        isSuspect = false;
+        isHelloUnanswered = false;
+        port.failures().remove(peer);
+        if (dialer != null && !dialer.isSettingUp()) {
+            stopDialing();
+        }
+        return pings;
+    }
+
+    void onTick() {
+        if (pings != null) {
+            pings.onTick();
+        }
+    }
+
+    boolean lacksCredentials() {
+        return isConfigured() && pings != null && pings.peerLacksCredentials();
+    }
+
+    private void onUnanswered() {
+        if (!isSuspect) {
+            isSuspect = true;
+            onFailure(PeerFailure.NO_ANSWER);
+            dialSoon();
+        }
+    }
+
+    void onFailure(PeerFailure failure) {
+        isHelloUnanswered = false;
+        if (isConfigured()) {
+            port.failures().add(peer, failure);
+        }
+    }
+
+    private @Nullable Channel detach() {
+        Channel old = channel;
+        if (pings != null) {
+            pings.stop();
+        }
+        channel = null;
+        pings = null;
+        isSuspect = false;
+        return old;
     }
 
     void disconnect() {
-        Channel old = channel;
-        channel = null;
+        Channel old = detach();
         if (old != null) {
             var unused = old.close();
         }
@@ -187,14 +262,36 @@ final class ElectionPeer {
 
     private void lost(Channel lost) {
         if (lost.equals(channel)) {
-            channel = null;
+            disconnect();
+            hasUnreportedLoss = true;
+            if (dialer == null || !dialer.isSettingUp() || dialsOnlyHellos()) {
+                dialLater();
+                reportLoss();
+            }
+        }
+    }
+
+    private void reportLoss() {
+        if (hasUnreportedLoss) {
+            hasUnreportedLoss = false;
             LOG.info("Lost the election connection to server {}", peer);
-            dialLater();
             port.disconnected(peer);
         }
     }
 
+    private boolean dialsOnlyHellos() {
+        return peer.compareTo(port.settings().self()) > 0;
+    }
+
     // ---- dialing
+
+    /// The caller dials next. A dial from before may still wait for DNS.
+    private void markNeeded() {
+        if (!known.isNeeded() && dialer != null && !dialer.isSettingUp()) {
+            stopDialing();
+        }
+        known.markNeeded();
+    }
 
     private void dialSoon() {
         if (dialer == null && nextDial == null) {
@@ -206,7 +303,7 @@ final class ElectionPeer {
     }
 
     private void dialLater() {
-        if (configured.isEmpty() || port.isClosed()) {
+        if (!isConfigured() || port.isClosed()) {
             return;
         }
         cancelNextDial();
@@ -216,16 +313,13 @@ final class ElectionPeer {
 
     private void dialNow() {
         cancelNextDial();
-        if (dialer != null || channel != null || configured.isEmpty() || port.isClosed()) {
+        if (dialer != null || (channel != null && !isSuspect) || !isConfigured() || port.isClosed()) {
             return;
         }
-        // The addresses in the peer's hello are newer than the configuration, but may be unreachable from here.
-        List<List<InetSocketAddress>> candidates = Stream.of(helloAddresses, configured, List.copyOf(formerAddresses))
-                .filter(candidate -> !candidate.isEmpty())
-                .toList();
-        List<InetSocketAddress> addresses = candidates.get(dials % candidates.size());
-        dials++;
-        dial(addresses);
+        if (isHelloUnanswered) {
+            onFailure(new PeerFailure(PeerFailure.Cause.CONNECTION, "its election port is open, but no answer comes"));
+        }
+        dial(known.next());
     }
 
     private void dial(List<InetSocketAddress> addresses) {
@@ -239,21 +333,27 @@ final class ElectionPeer {
                 limitMillis,
                 this::onConnected,
                 reason -> onDialFailed(addresses, reason));
+        dialer.resolveWith(known::lookUp);
         dialer.start(addresses);
     }
 
-    private void onDialFailed(List<InetSocketAddress> addresses, String reason) {
+    private void onDialFailed(List<InetSocketAddress> addresses, PeerFailure reason) {
         dialer = null;
         if (isConfigured()) {
-            LOG.debug("Could not reach server {} at {} for elections: {}", peer, addresses, reason);
+            if (channel == null || isSuspect) {
+                onFailure(reason);
+            }
+            // The timeout was pause enough.
+            pauseMillis = reason.equals(PeerFailure.NO_ANSWER) ? MIN_PAUSE_MILLIS : pauseMillis;
             dialLater();
+            reportLoss();
         } else {
             port.warnings()
                     .log(
                             "Server {} is not in the configuration, and cannot be reached at {}: {}",
                             peer,
                             addresses,
-                            reason);
+                            reason.detail());
             port.disconnected(peer);
         }
     }
@@ -267,13 +367,14 @@ final class ElectionPeer {
 
     private void onConnected(Channel connected) {
         dialer = null;
+        isHelloUnanswered = true;
         connected.config().setOption(ChannelOption.SO_KEEPALIVE, port.settings().keepAlive());
-        if (peer.compareTo(port.settings().self()) > 0) {
+        if (dialsOnlyHellos()) {
             // The peer dials back. If it does not, the hello is sent again.
             if (!Encryption.isOn(connected)) {
                 var unused = connected.close();
             } else {
-                connected.pipeline().addLast(new AwaitedClose(port.settings().connectTimeoutMillis()));
+                connected.pipeline().addLast(new AwaitedClose(port.settings().connectTimeoutMillis(), this::onFailure));
             }
             dialLater();
         } else {

@@ -6,13 +6,15 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.quorate.model.HostPort;
 import io.quorate.model.ServerId;
-import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.peer.ElectionCodec;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.replica.Event;
 import io.quorate.transport.EventLoops;
+import io.quorate.transport.HostNames;
 import io.quorate.transport.Inbox;
 import io.quorate.transport.LimitedLog;
+import io.quorate.transport.PeerFailure;
+import io.quorate.transport.PeerFailures;
 import io.quorate.transport.PeerListener;
 import io.quorate.transport.PeerSecurity;
 import io.quorate.transport.PortUnavailableException;
@@ -39,6 +41,9 @@ public final class ElectionPort implements AutoCloseable {
     private static final long BIND_RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long POLL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
+    /// The interval of pings and lookups.
+    private static final int TICK_SECONDS = 5;
+
     /// In a container, the host's own name may not resolve for a while after the start.
     private static final int TRIES_IF_UNRESOLVED = 60;
 
@@ -59,7 +64,10 @@ public final class ElectionPort implements AutoCloseable {
     private final Map<ServerId, ElectionPeer> peers = new HashMap<>();
     private Map<ServerId, List<InetSocketAddress>> members = Map.of();
     private final LimitedLog warnings = LimitedLog.ofWarnings(LOG);
+    private final PeerFailures failures = PeerFailures.ofElectionPort();
     private int awaitingHello;
+    private boolean reconnectsWouldFail;
+    private volatile boolean lacksCredentials;
     private volatile List<PeerListener> listeners = List.of();
     private volatile List<String> advertised = List.of();
     private volatile boolean closed;
@@ -68,6 +76,7 @@ public final class ElectionPort implements AutoCloseable {
         this.settings = settings;
         this.security = security;
         this.inbox = inbox;
+        var unused = loop.scheduleWithFixedDelay(this::onTick, TICK_SECONDS, TICK_SECONDS, TimeUnit.SECONDS);
     }
 
     /// Returns the port as soon as one address of {@link #listenAt} is bound. The other addresses are retried in the
@@ -124,6 +133,7 @@ public final class ElectionPort implements AutoCloseable {
         Map<ServerId, List<InetSocketAddress>> copy = Map.copyOf(addresses);
         EventLoops.execute(loop, () -> {
             members = copy;
+            copy.values().forEach(ElectionPort::lookUp);
             Set<InetSocketAddress> taken =
                     copy.values().stream().flatMap(List::stream).collect(Collectors.toUnmodifiableSet());
             peers.values().forEach(peer -> peer.configure(addressesOf(peer.peer()), taken));
@@ -139,19 +149,55 @@ public final class ElectionPort implements AutoCloseable {
         }
         EventLoops.execute(loop, () -> {
             if (peers.containsKey(to) || members.containsKey(to)) {
-                peerOf(to).send(framed(notification));
+                peerOf(to).send(notification);
             }
         });
     }
 
-    private static byte[] framed(ElectionNotification notification) {
-        byte[] body = ElectionCodec.write(notification);
-        JuteWriter frame = new JuteWriter(Integer.BYTES + body.length);
-        frame.writeBuffer(body);
-        return frame.toByteArray();
+    public PeerFailures failures() {
+        return failures;
+    }
+
+    /// Whether this server lacks a certificate or a ticket for new connections. Its pings tell the other servers.
+    public void setLacksCredentials(boolean lacks) {
+        lacksCredentials = lacks;
+        EventLoops.execute(loop, this::reviewCredentials);
     }
 
     // ---- on the event loop
+
+    private void onTick() {
+        List.copyOf(peers.values()).forEach(ElectionPeer::onTick);
+        members.values().forEach(ElectionPort::lookUp);
+        failures.review();
+        reviewCredentials();
+    }
+
+    /// Keeps the last addresses current, also of the servers that this one has never had to dial.
+    private static void lookUp(List<InetSocketAddress> addresses) {
+        for (InetSocketAddress address : addresses) {
+            var unused = HostNames.SYSTEM.lookUp(address.getHostString());
+        }
+    }
+
+    void reviewCredentials() {
+        boolean wouldFail = lacksCredentials || peers.values().stream().anyMatch(ElectionPeer::lacksCredentials);
+        if (wouldFail != reconnectsWouldFail) {
+            reconnectsWouldFail = wouldFail;
+            inbox.post(new Event.ReconnectsChecked(wouldFail));
+        }
+    }
+
+    /// An accepted connection has failed before its hello. Probes of the port just close or reset theirs.
+    void onRefused(Channel channel, PeerFailure failure) {
+        if (failure.cause() != PeerFailure.Cause.CONNECTION) {
+            failures.add(addressOf(channel), failure);
+        }
+    }
+
+    private static String addressOf(Channel channel) {
+        return channel.remoteAddress() instanceof InetSocketAddress remote ? remote.getHostString() : "a peer";
+    }
 
     private ElectionPeer peerOf(ServerId peer) {
         return peers.computeIfAbsent(peer, ignored -> {
@@ -178,8 +224,7 @@ public final class ElectionPort implements AutoCloseable {
                 .accept(
                         channel,
                         ElectionConnection::helloBytes,
-                        reason -> warnings.log(
-                                "Refused the election connection from {}: {}", channel.remoteAddress(), reason));
+                        failure -> onRefused(channel, PeerFailure.of(failure)));
         channel.pipeline().addLast(connection);
         connection.expectHello(settings.helloTimeoutMillis());
     }
@@ -203,7 +248,9 @@ public final class ElectionPort implements AutoCloseable {
             warnings.log("Too many servers that are not in the configuration; refused {}", channel.remoteAddress());
             return null;
         }
+        failures.remove(addressOf(channel));
         if (peer.compareTo(settings.self()) > 0) {
+            lookUp(addressesOf(peer));
             ElectionPeer known = peerOf(peer);
             known.keep(channel);
             return known;
@@ -288,6 +335,10 @@ public final class ElectionPort implements AutoCloseable {
 
     byte[] hello() {
         return ElectionCodec.writeHello(new ElectionCodec.Hello(settings.self(), advertised));
+    }
+
+    boolean lacksCredentials() {
+        return lacksCredentials;
     }
 
     boolean isClosed() {

@@ -13,15 +13,15 @@ import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
 import io.quorate.transport.PeerDialer;
+import io.quorate.transport.PeerFailure;
 import io.quorate.transport.sasl.Preamble;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// One connection between a leader and a learner, from dialing to close. All methods run on one event loop,
 /// unless noted otherwise.
@@ -29,7 +29,6 @@ import org.slf4j.LoggerFactory;
 /// Both directions carry a sequence of packets. Towards the learner, a snapshot or a part of the log may be
 /// streamed between two packets.
 final class Link extends ChannelInboundHandlerAdapter {
-    private static final Logger LOG = LoggerFactory.getLogger(Link.class);
 
     /// ZooKeeper's five attempts, plus four early ones with short pauses.
     private static final int TRIES = 9;
@@ -57,6 +56,12 @@ final class Link extends ChannelInboundHandlerAdapter {
     private final long token = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
 
     private List<InetSocketAddress> leaderAddresses = List.of();
+    private Consumer<PeerFailure> onDialFailed = failure -> {};
+
+    /// The address of an accepted connection, until it has passed TLS and SASL.
+    private @Nullable String unprovenHost;
+
+    private boolean hasInput;
 
     /// These two fields are owned by the replica thread.
     private JuteWriter scratch = new JuteWriter();
@@ -108,21 +113,24 @@ final class Link extends ChannelInboundHandlerAdapter {
 
     // ---- connecting
 
-    void dial(List<InetSocketAddress> addresses, long timeoutMillis) {
+    void dial(List<InetSocketAddress> addresses, long timeoutMillis, Consumer<PeerFailure> onFailed) {
         if (closed) {
             return;
         }
         PeerDialer.RetryPolicy retryPolicy =
                 new PeerDialer.RetryPolicy(TRIES, port.settings().betweenDialsMillis());
         leaderAddresses = addresses;
+        onDialFailed = onFailed;
         dialer = new PeerDialer(loop, port.setupSteps(), retryPolicy, timeoutMillis, this::onConnected, reason -> {
-            LOG.warn("Could not connect to the leader at {}: {}", addresses, reason);
+            dialer = null;
+            onFailed.accept(reason);
             close();
         });
         dialer.start(addresses);
     }
 
     private void onConnected(Channel connected) {
+        dialer = null;
         attach(connected);
         port.inbox().post(new Event.LeaderConnected(id));
         connected.config().setAutoRead(true);
@@ -130,7 +138,8 @@ final class Link extends ChannelInboundHandlerAdapter {
 
     void accepted(Channel accepted) {
         port.security().encryption().acceptPeer(accepted);
-        port.security().sasl().accept(accepted, Preamble.NONE, this::close);
+        unprovenHost = accepted.remoteAddress() instanceof InetSocketAddress remote ? remote.getHostString() : null;
+        port.security().sasl().accept(accepted, Preamble.NONE, this::onError);
         attach(accepted);
         port.inbox().post(new Event.LearnerConnected(id));
     }
@@ -138,7 +147,16 @@ final class Link extends ChannelInboundHandlerAdapter {
     private void attach(Channel connected) {
         channel = connected;
         connected.pipeline().addLast(activity, this);
-        var unused = connected.closeFuture().addListener(ignored -> close());
+        var unused = connected.closeFuture().addListener(ignored -> onClosedByPeer());
+    }
+
+    private void onClosedByPeer() {
+        if (toLeader && !closed && !hasInput) {
+            // A reset can overtake the alert with which the leader rejects a certificate.
+            onDialFailed.accept(
+                    new PeerFailure(PeerFailure.Cause.CONNECTION, "it closes the connection, and logs why"));
+        }
+        close();
     }
 
     /// The first packet has shown that this is no link, but the control connection of one.
@@ -168,6 +186,9 @@ final class Link extends ChannelInboundHandlerAdapter {
         closed = true;
         port.remove(this);
         if (dialer != null) {
+            // The replica has less patience than the dialer.
+            onDialFailed.accept(new PeerFailure(
+                    PeerFailure.Cause.CONNECTION, dialer.obstacle().detail()));
             dialer.cancel();
         }
         if (channel != null) {
@@ -193,6 +214,20 @@ final class Link extends ChannelInboundHandlerAdapter {
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         // A peer that closes a link with unread packets resets it, as in any handover. The replica logs the loss.
         if (cause instanceof IOException && String.valueOf(cause.getMessage()).contains("Connection reset")) {
+            onClosedByPeer();
+        } else {
+            onError(cause);
+        }
+    }
+
+    private void onError(Throwable cause) {
+        PeerFailure failure = PeerFailure.of(cause);
+        if (unprovenHost != null && failure.cause() != PeerFailure.Cause.CONNECTION) {
+            port.refusals().add(unprovenHost, failure);
+            close();
+        } else if (toLeader && !closed && failure.cause() == PeerFailure.Cause.CERTIFICATE) {
+            // With TLS 1.3, the leader rejects a certificate only after the dial has succeeded.
+            onDialFailed.accept(failure);
             close();
         } else {
             close(cause.toString());
@@ -205,6 +240,11 @@ final class Link extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         try {
             if (!closed && message instanceof ByteBuf bytes) {
+                hasInput = true;
+                if (unprovenHost != null) {
+                    port.refusals().remove(unprovenHost);
+                    unprovenHost = null;
+                }
                 long now = System.nanoTime();
                 reader.read(bytes, now);
                 if (!toLeader && reader.token() != 0) {

@@ -12,6 +12,8 @@ import io.quorate.transport.EventLoops;
 import io.quorate.transport.Inbox;
 import io.quorate.transport.LimitedLog;
 import io.quorate.transport.PeerDialer;
+import io.quorate.transport.PeerFailure;
+import io.quorate.transport.PeerFailures;
 import io.quorate.transport.PeerListener;
 import io.quorate.transport.PeerSecurity;
 import io.quorate.transport.SocketLoops;
@@ -24,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +54,7 @@ public final class QuorumPort implements AutoCloseable {
     private final List<Link> pendingLinks = new ArrayList<>();
 
     private final LimitedLog warnings = LimitedLog.ofWarnings(LOG);
+    private final PeerFailures refusals = PeerFailures.ofQuorumPort();
     private List<InetSocketAddress> learnerAddresses = List.of();
     private List<InetSocketAddress> observerAddresses = List.of();
 
@@ -90,9 +94,19 @@ public final class QuorumPort implements AutoCloseable {
     ///
     /// @param link a negative id that has not been used before
     public void dial(LinkId link, List<InetSocketAddress> addresses, long timeoutMillis) {
+        dial(
+                link,
+                addresses,
+                timeoutMillis,
+                failure -> warnings().log("Could not connect to the leader at {}: {}", addresses, failure.detail()));
+    }
+
+    /// @param onFailed is told why, if the link ends before it is connected
+    public void dial(
+            LinkId link, List<InetSocketAddress> addresses, long timeoutMillis, Consumer<PeerFailure> onFailed) {
         Link dialed = new Link(this, link, loop, true);
         links.put(link, dialed);
-        EventLoops.execute(loop, () -> dialed.dial(addresses, timeoutMillis));
+        EventLoops.execute(loop, () -> dialed.dial(addresses, timeoutMillis, onFailed));
     }
 
     /// Sends `message` after all earlier messages on this link. Does nothing if the link is closed.
@@ -294,6 +308,10 @@ public final class QuorumPort implements AutoCloseable {
 
     Inbox inbox() {
         return inbox;
+    }
+
+    PeerFailures refusals() {
+        return refusals;
     }
 
     LimitedLog warnings() {

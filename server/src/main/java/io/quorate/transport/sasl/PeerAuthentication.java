@@ -3,11 +3,15 @@ package io.quorate.transport.sasl;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
+import io.quorate.sasl.ClientExchange;
 import io.quorate.sasl.Login;
 import io.quorate.sasl.Naming;
+import io.quorate.sasl.Service;
 import java.net.InetSocketAddress;
-import java.util.Locale;
+import java.util.Collection;
+import java.util.Objects;
 import java.util.function.Consumer;
+import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
 /// SASL authentication between the servers of an ensemble.
@@ -15,13 +19,15 @@ import org.jspecify.annotations.Nullable;
 /// @param clientLogin the login for dialed connections; null: this server does not authenticate
 /// @param serverLogin the login for accepted connections; null: peers are not authenticated
 /// @param required whether peers that do not authenticate are rejected
-/// @param principal the Kerberos principal of the peers; `_HOST` stands for the name of the dialed host
 /// @param naming rejects principals that are not servers of this ensemble
 public record PeerAuthentication(
-        @Nullable Login clientLogin, @Nullable Login serverLogin, boolean required, String principal, Naming naming) {
-    public static final PeerAuthentication NONE = new PeerAuthentication(null, null, false, "", name -> name);
-
-    private static final String HOST = "_HOST";
+        @Nullable Login clientLogin,
+        @Nullable Login serverLogin,
+        boolean required,
+        PeerPrincipals principals,
+        Naming naming) {
+    public static final PeerAuthentication NONE =
+            new PeerAuthentication(null, null, false, new PeerPrincipals("", false), name -> name);
 
     /// Stops the renewal of Kerberos tickets.
     public void close() {
@@ -36,7 +42,7 @@ public record PeerAuthentication(
     /// Authenticates an accepted connection before any later handler sees its input.
     ///
     /// @param preamble finds the end of the bytes that precede SASL
-    public void accept(Channel channel, Preamble preamble, Consumer<String> onRejected) {
+    public void accept(Channel channel, Preamble preamble, Consumer<Throwable> onRejected) {
         if (serverLogin != null) {
             channel.pipeline().addLast(new SaslServerHandler(serverLogin, naming, required, preamble, onRejected));
         }
@@ -50,9 +56,40 @@ public record PeerAuthentication(
             return null;
         }
         String host = channel.remoteAddress() instanceof InetSocketAddress remote ? remote.getHostString() : "";
-        String peer = principal.replace(HOST, host.toLowerCase(Locale.ROOT));
         Promise<Channel> authenticated = channel.eventLoop().newPromise();
-        channel.pipeline().addLast(new SaslClientHandler(clientLogin, peer, authenticated));
+        channel.pipeline().addLast(new SaslClientHandler(this, host, authenticated));
         return authenticated;
+    }
+
+    /// Looks up the principals of these hosts in the background, while DNS works.
+    public void prefetchPrincipals(Collection<String> hosts) {
+        if (needsTickets() || (serverLogin != null && serverLogin.principal() != null)) {
+            hosts.forEach(principals::prefetch);
+        }
+    }
+
+    /// May block.
+    ClientExchange exchangeWith(String host) throws SaslException {
+        Login login = Objects.requireNonNull(clientLogin);
+        return needsTickets()
+                ? new ClientExchange(login, principals.of(host))
+                : new ClientExchange(login, Service.PEERS, "");
+    }
+
+    public boolean needsTickets() {
+        return clientLogin != null && clientLogin.principal() != null;
+    }
+
+    /// Blocks while it asks the KDC, unless the login already has a valid ticket for that server.
+    public void fetchTicket(String host) throws SaslException {
+        try (var exchange = exchangeWith(host)) {
+            byte[] unused = exchange.initialToken();
+        }
+    }
+
+    /// Whether the login on a dialed connection waits for the KDC.
+    public static boolean awaitsTicket(Channel channel) {
+        SaslClientHandler handler = channel.pipeline().get(SaslClientHandler.class);
+        return handler != null && handler.awaitsTicket();
     }
 }

@@ -6,27 +6,25 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.util.concurrent.Promise;
 import io.quorate.sasl.ClientExchange;
-import io.quorate.sasl.Login;
-import io.quorate.sasl.Service;
 import java.util.List;
-import java.util.function.Consumer;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
 /// The dialing side of SASL between servers. It completes when the peer reports success, and passes later input
 /// to the next handlers.
 final class SaslClientHandler extends ByteToMessageDecoder {
-    private final Login login;
-    private final String principal;
+    private final PeerAuthentication authentication;
+    private final String host;
     private final Promise<Channel> authenticated;
     private volatile ClientExchange exchange;
-    private boolean busy;
+    private boolean busy = true;
+    private boolean hasSent;
 
-    /// @param principal the Kerberos principal of the peer
+    /// @param host of the peer
     @SuppressWarnings("NullAway.Init") // the exchange begins when this is added, before anything is read
-    SaslClientHandler(Login login, String principal, Promise<Channel> authenticated) {
-        this.login = login;
-        this.principal = principal;
+    SaslClientHandler(PeerAuthentication authentication, String host, Promise<Channel> authenticated) {
+        this.authentication = authentication;
+        this.host = host;
         this.authenticated = authenticated;
     }
 
@@ -36,12 +34,17 @@ final class SaslClientHandler extends ByteToMessageDecoder {
     }
 
     private byte[] begin() throws SaslException {
-        exchange = new ClientExchange(login, Service.PEERS, principal);
+        exchange = authentication.exchangeWith(host);
         return exchange.initialToken();
+    }
+
+    boolean awaitsTicket() {
+        return !hasSent && authentication.needsTickets();
     }
 
     private void send(ChannelHandlerContext context, byte @Nullable [] token) {
         busy = false;
+        hasSent = true;
         var unused = context.writeAndFlush(
                 SaslPacket.of(SaslPacket.Status.IN_PROGRESS, token).encode(context.alloc()));
         // Auto-read is off on a dialed connection, so request the reply explicitly.
@@ -59,22 +62,34 @@ final class SaslClientHandler extends ByteToMessageDecoder {
             return;
         }
         switch (packet.status()) {
-            case ERROR -> fail(context, failure("the peer rejected this server's credentials"));
+            case ERROR -> {
+                exchange.onRejected();
+                fail(context, failure("the peer rejected this server's credentials"));
+            }
             case SUCCESS -> succeed(context, packet.token());
-            case IN_PROGRESS -> evaluate(context, packet.token(), next -> send(context, next));
+            case IN_PROGRESS -> evaluate(context, packet.token());
         }
     }
 
-    private void evaluate(ChannelHandlerContext context, byte[] token, Consumer<byte @Nullable []> onEvaluated) {
+    private void evaluate(ChannelHandlerContext context, byte[] token) {
         busy = true;
-        SaslStep.run(context.channel(), () -> exchange.evaluate(token), onEvaluated, failure -> fail(context, failure));
+        SaslStep.run(
+                context.channel(),
+                () -> exchange.evaluate(token),
+                next -> send(context, next),
+                failure -> fail(context, failure));
     }
 
+    /// The last step only compares a hash. It runs on the event loop: a peer with a larger id closes an election
+    /// connection right after its success, and that must not count as a failed login.
     private void succeed(ChannelHandlerContext context, byte[] token) {
-        if (exchange.isComplete()) {
+        try {
+            if (!exchange.isComplete()) {
+                byte[] unused = exchange.evaluate(token);
+            }
             finish(context);
-        } else {
-            evaluate(context, token, ignored -> finish(context));
+        } catch (SaslException e) {
+            fail(context, e);
         }
     }
 

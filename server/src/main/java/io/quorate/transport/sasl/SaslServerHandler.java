@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
 /// The accepting side of SASL between servers. Later handlers get no input until the peer has authenticated.
@@ -23,7 +24,7 @@ final class SaslServerHandler extends ByteToMessageDecoder {
     private final Naming naming;
     private final boolean required;
     private final Preamble preamble;
-    private final Consumer<String> onRejected;
+    private final Consumer<Throwable> onRejected;
     private volatile @Nullable ServerExchange exchange;
     private int rounds;
     private boolean busy;
@@ -31,7 +32,7 @@ final class SaslServerHandler extends ByteToMessageDecoder {
 
     /// @param required whether peers that do not authenticate are rejected
     /// @param onRejected receives the reason for a rejection
-    SaslServerHandler(Login login, Naming naming, boolean required, Preamble preamble, Consumer<String> onRejected) {
+    SaslServerHandler(Login login, Naming naming, boolean required, Preamble preamble, Consumer<Throwable> onRejected) {
         this.login = login;
         this.naming = naming;
         this.required = required;
@@ -74,7 +75,7 @@ final class SaslServerHandler extends ByteToMessageDecoder {
     /// The peer does not authenticate. That may be allowed, for enabling SASL in a rolling restart.
     private void skipAuthentication(ChannelHandlerContext context) {
         if (required) {
-            reject(context, "SASL authentication is required, but the peer did not start it");
+            reject(context, new SaslException("SASL authentication is required, but the peer did not start it"));
         } else {
             done = true;
             context.pipeline().remove(this);
@@ -92,7 +93,7 @@ final class SaslServerHandler extends ByteToMessageDecoder {
                     return exchange.evaluate(token);
                 },
                 next -> answer(context, Objects.requireNonNull(exchange), next),
-                failure -> fail(context, String.valueOf(failure.getMessage())));
+                failure -> fail(context, failure));
     }
 
     private void answer(ChannelHandlerContext context, ServerExchange current, byte @Nullable [] token) {
@@ -103,7 +104,7 @@ final class SaslServerHandler extends ByteToMessageDecoder {
             current.close();
             context.pipeline().remove(this);
         } else if (++rounds > MAX_ROUNDS) {
-            fail(context, "SASL authentication did not complete within " + MAX_ROUNDS + " rounds");
+            fail(context, new SaslException("SASL authentication did not complete within " + MAX_ROUNDS + " rounds"));
         } else {
             send(context, SaslPacket.Status.IN_PROGRESS, token);
         }
@@ -113,13 +114,13 @@ final class SaslServerHandler extends ByteToMessageDecoder {
         var unused = context.writeAndFlush(SaslPacket.of(status, token).encode(context.alloc()));
     }
 
-    private void fail(ChannelHandlerContext context, String reason) {
+    private void fail(ChannelHandlerContext context, SaslException reason) {
         busy = false;
         send(context, SaslPacket.Status.ERROR, null);
         reject(context, reason);
     }
 
-    private void reject(ChannelHandlerContext context, String reason) {
+    private void reject(ChannelHandlerContext context, Throwable reason) {
         done = true;
         onRejected.accept(reason);
         var unused = context.close();
@@ -127,6 +128,6 @@ final class SaslServerHandler extends ByteToMessageDecoder {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        reject(context, cause.toString());
+        reject(context, cause);
     }
 }

@@ -84,6 +84,21 @@ public final class Certificates {
         return current.expiries(now);
     }
 
+    /// Why a peer with the same trust store would reject the certificates; null if it would not. Takes a handshake.
+    public @Nullable String trustProblem() {
+        return current.trustProblem();
+    }
+
+    /// Changes when other stores come into use.
+    public Object version() {
+        return current;
+    }
+
+    /// Why a peer that expects `host` would reject the certificate in one of the key stores; null if it matches.
+    public @Nullable String nameProblem(KeyFile keyStore, String host) throws UnusableKeysException {
+        return current.nameProblem(keyStore, host);
+    }
+
     SslContext serverContext() {
         return current.accepting();
     }

@@ -1,5 +1,6 @@
 package io.quorate.transport.tls;
 
+import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -8,6 +9,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.Security;
 import java.security.cert.CertPathValidator;
+import java.security.cert.CertificateException;
 import java.security.cert.PKIXBuilderParameters;
 import java.security.cert.PKIXRevocationChecker;
 import java.security.cert.PKIXRevocationChecker.Option;
@@ -24,7 +26,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
@@ -96,6 +100,36 @@ final class TlsContexts {
         return expiries;
     }
 
+    /// Why a peer with the same trust store would reject these certificates; null if it would not.
+    @Nullable
+    String trustProblem() {
+        SSLEngine client = connecting.newEngine(UnpooledByteBufAllocator.DEFAULT);
+        SSLParameters withoutName = client.getSSLParameters();
+        withoutName.setEndpointIdentificationAlgorithm("");
+        client.setSSLParameters(withoutName);
+        try {
+            TrialHandshake.between(accepting, client);
+            return null;
+        } catch (SSLException e) {
+            return String.valueOf(e.getMessage());
+        }
+    }
+
+    /// Java compares names only in a handshake. This one trusts exactly the certificate of `file`.
+    @Nullable
+    String nameProblem(KeyFile file, String host) throws UnusableKeysException {
+        try {
+            SslContext server = server(KeyMaterial.keys(content(file)), null, ClientAuth.NONE);
+            SslContextBuilder client = SslContextBuilder.forClient()
+                    .trustManager(Objects.requireNonNull(presented.get(file)).getFirst())
+                    .endpointIdentificationAlgorithm("HTTPS");
+            TrialHandshake.between(server, build(client).newEngine(UnpooledByteBufAllocator.DEFAULT, host, 0));
+            return null;
+        } catch (SSLException e) {
+            return e.getCause() instanceof CertificateException mismatch ? mismatch.getMessage() : null;
+        }
+    }
+
     private StoreContent content(KeyFile file) {
         return Objects.requireNonNull(contents.get(file));
     }
@@ -151,13 +185,17 @@ final class TlsContexts {
     }
 
     private SslContext build(SslContextBuilder builder, @Nullable TrustManagerFactory trust) throws SSLException {
+        return build(builder.trustManager(trust));
+    }
+
+    private SslContext build(SslContextBuilder builder) throws SSLException {
         if (!settings.protocols().isEmpty()) {
             builder.protocols(settings.protocols());
         }
         if (!settings.ciphers().isEmpty()) {
             builder.ciphers(settings.ciphers());
         }
-        return builder.trustManager(trust).build();
+        return builder.build();
     }
 
     /// Returns null for the JVM's default CAs.

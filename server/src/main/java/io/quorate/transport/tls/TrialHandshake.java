@@ -16,8 +16,11 @@ final class TrialHandshake {
 
     /// @return the client's session
     static SSLSession between(SslContext accepting, SslContext connecting) throws SSLException {
+        return between(accepting, connecting.newEngine(UnpooledByteBufAllocator.DEFAULT));
+    }
+
+    static SSLSession between(SslContext accepting, SSLEngine client) throws SSLException {
         SSLEngine server = accepting.newEngine(UnpooledByteBufAllocator.DEFAULT);
-        SSLEngine client = connecting.newEngine(UnpooledByteBufAllocator.DEFAULT);
         ByteBuffer toServer = ByteBuffer.allocate(2 * client.getSession().getPacketBufferSize());
         ByteBuffer toClient = ByteBuffer.allocate(2 * server.getSession().getPacketBufferSize());
         server.beginHandshake();

@@ -46,8 +46,9 @@ final class EnsembleCheckTest {
                 inSync,
                 Rejoining.NONE,
                 any.memory());
-        return sentences(new EnsembleCheck(new ServerId(1), () -> status, () -> connected, () -> null, List::of, false)
-                .evaluate());
+        return sentences(
+                new EnsembleCheck(new ServerId(1), () -> status, () -> connected, List::of, () -> null, List::of, false)
+                        .evaluate());
     }
 
     static List<String> sentences(List<Condition> conditions) {
@@ -62,6 +63,7 @@ final class EnsembleCheckTest {
         assertThat(new EnsembleCheck(
                                 new ServerId(1),
                                 () -> FixedServerStats.STANDALONE,
+                                List::of,
                                 List::of,
                                 () -> null,
                                 List::of,

@@ -358,7 +358,7 @@ final class ElectionPortTest {
         peer(
                 hello(3, "127.0.0.1:3888"),
                 RawClient.framed(new byte[36]),
-                RawClient.framed(new byte[] {1}),
+                RawClient.framed(new byte[] {1, 2}),
                 framed(notification(2)));
         assertThat(mailbox.nextNotification().notification()).isEqualTo(notification(2));
     }

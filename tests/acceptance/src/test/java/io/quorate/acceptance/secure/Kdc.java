@@ -10,12 +10,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// An MIT Kerberos KDC from Debian's packages, with its own realm.
-record Kdc(Path directory, Process process) implements AutoCloseable {
+public record Kdc(Path directory, Process process) implements AutoCloseable {
     static final String REALM = "QUORATE.TEST";
 
     private static final String PACKAGES = "krb5-kdc and krb5-admin-server";
 
     static Kdc start(Path directory) throws IOException {
+        return start(directory, "127.0.0.1");
+    }
+
+    /// @param address the local IPv4 address on which the KDC listens
+    public static Kdc start(Path directory, String address) throws IOException {
         Files.createDirectories(directory);
         int port = Ports.reserve();
         Path _ = Files.writeString(directory.resolve("krb5.conf"), """
@@ -27,13 +32,13 @@ record Kdc(Path directory, Process process) implements AutoCloseable {
                   udp_preference_limit = 1
                 [realms]
                   %1$s = {
-                    kdc = 127.0.0.1:%2$d
+                    kdc = %3$s:%2$d
                   }
-                """.formatted(REALM, port));
+                """.formatted(REALM, port, address));
         Path _ = Files.writeString(directory.resolve("kdc.conf"), """
                 [kdcdefaults]
-                  kdc_listen = 127.0.0.1:%2$d
-                  kdc_tcp_listen = 127.0.0.1:%2$d
+                  kdc_listen = %4$s:%2$d
+                  kdc_tcp_listen = %4$s:%2$d
                 [realms]
                   %1$s = {
                     database_name = %3$s/principals
@@ -42,11 +47,11 @@ record Kdc(Path directory, Process process) implements AutoCloseable {
                     supported_enctypes = aes256-cts:normal
                     max_life = 1h
                   }
-                """.formatted(REALM, port, directory));
+                """.formatted(REALM, port, directory, address));
         run(directory, "/usr/sbin/kdb5_util", "create", "-s", "-P", "master");
         Process process = tool(directory, "/usr/sbin/krb5kdc", "-n").startWithLog(directory.resolve("kdc.log"));
         Eventually.holds("the KDC listens", () -> {
-            try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            try (Socket _ = new Socket(InetAddress.ofLiteral(address), port)) {
                 return true;
             }
         });

@@ -1,0 +1,132 @@
+package io.quorate.runtime.peers;
+
+import io.quorate.transport.PeerFailure;
+import io.quorate.transport.PeerSecurity;
+import io.quorate.transport.tls.Certificates;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Checks in advance whether this server could open new connections to the other voters. Open connections outlast a
+/// certificate and a KDC. The check also fetches the Kerberos tickets, so that an election needs no KDC.
+final class CredentialWatch {
+    private static final Logger LOG = LoggerFactory.getLogger(CredentialWatch.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+    private static final Duration INTERVAL_AFTER_FAILURE = Duration.ofSeconds(10);
+
+    /// The other servers learn the result only with the next ping.
+    private static final Duration EXPIRY_MARGIN = Duration.ofSeconds(10);
+
+    private static final Duration TICKET_TIMEOUT = Duration.ofSeconds(3);
+
+    private final PeerSecurity security;
+    private final Supplier<List<String>> hosts;
+    private final Consumer<Boolean> setLacking;
+    private final Thread thread =
+            Thread.ofPlatform().daemon().name("credentials").unstarted(this::run);
+    private @Nullable FutureTask<Boolean> fetch;
+    private @Nullable Object triedVersion;
+    private @Nullable String trustProblem;
+
+    /// Otherwise the peers have other trust stores, and this server cannot tell what they accept.
+    private boolean hasTrustedItself;
+
+    /// @param hosts of the other voters that run
+    CredentialWatch(PeerSecurity security, Supplier<List<String>> hosts, Consumer<Boolean> setLacking) {
+        this.security = security;
+        this.hosts = hosts;
+        this.setLacking = setLacking;
+    }
+
+    void start() {
+        if (security.sasl().needsTickets() || certificates() != null) {
+            thread.start();
+        }
+    }
+
+    void stop() {
+        thread.interrupt();
+    }
+
+    private void run() {
+        boolean wasLacking = false;
+        try {
+            while (true) {
+                Thread.sleep(wasLacking ? INTERVAL_AFTER_FAILURE : INTERVAL);
+                String problem = certificateProblem();
+                problem = problem == null ? ticketProblem() : problem;
+                if (problem != null && !wasLacking) {
+                    LOG.warn(
+                            "This server could not connect to a new leader: {}. Until that is repaired, a silent leader"
+                                    + " is replaced only after syncLimit",
+                            problem);
+                }
+                if (wasLacking != (problem != null)) {
+                    wasLacking = problem != null;
+                    setLacking.accept(wasLacking);
+                }
+            }
+        } catch (InterruptedException ignored) {
+            // The server stops.
+        }
+    }
+
+    private @Nullable Certificates certificates() {
+        return security.encryption().dialsPlain() ? null : security.encryption().certificates();
+    }
+
+    private @Nullable String certificateProblem() {
+        Certificates certificates = certificates();
+        if (certificates == null) {
+            return null;
+        }
+        Instant soon = Instant.now().plus(EXPIRY_MARGIN);
+        if (certificates.expiries(soon).stream()
+                .anyMatch(expiry -> !expiry.trusted() && expiry.end().isBefore(soon))) {
+            return "its certificate has expired";
+        }
+        // The next connection would load renewed files too.
+        var unused = certificates.refresh();
+        if (trustProblem != null ? hasTrustedItself : !certificates.version().equals(triedVersion)) {
+            triedVersion = certificates.version();
+            trustProblem = certificates.trustProblem();
+            hasTrustedItself |= trustProblem == null;
+        }
+        return hasTrustedItself && trustProblem != null
+                ? "its own trust store no longer accepts its certificate (" + trustProblem + ")"
+                : null;
+    }
+
+    private @Nullable String ticketProblem() throws InterruptedException {
+        if (!security.sasl().needsTickets()) {
+            return null;
+        }
+        // Java waits for a silent KDC for minutes.
+        if (fetch == null || fetch.isDone()) {
+            fetch = new FutureTask<>(() -> {
+                for (String host : hosts.get()) {
+                    security.sasl().fetchTicket(host);
+                }
+                return true;
+            });
+            Thread.ofPlatform().daemon().name("tickets").start(fetch);
+        }
+        try {
+            fetch.get(TICKET_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            return null;
+        } catch (ExecutionException e) {
+            return "it gets no Kerberos ticket (" + PeerFailure.of(e).detail() + ")";
+        } catch (TimeoutException e) {
+            return "it gets no Kerberos ticket in time, as the KDC or DNS does not answer";
+        }
+    }
+}

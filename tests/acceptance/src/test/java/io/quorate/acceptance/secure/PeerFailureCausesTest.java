@@ -1,0 +1,145 @@
+package io.quorate.acceptance.secure;
+
+import static io.quorate.acceptance.harness.Flavor.QUORATE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
+import io.quorate.admin.conditions.ConditionJson;
+import io.quorate.harness.Eventually;
+import io.quorate.harness.Mode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A failure between two servers names its cause: once in the log, in `not_serving`, and in the doctor's output.
+@Tag("long")
+final class PeerFailureCausesTest extends OnTestbed {
+    /// Longer than the longest pause between two attempts.
+    private static final Duration RETRIES = Duration.ofSeconds(7);
+
+    private static void assertNamed(NamedPeers peers, Member member, String... causes) throws IOException {
+        for (String cause : causes) {
+            Eventually.holds(
+                    "the log has: " + cause,
+                    () -> !NamedPeers.warnings(member, cause).isEmpty());
+        }
+        Eventually.passes(
+                "the condition has the cause",
+                () -> assertThat(member.ask(ConditionJson.WORD))
+                        .contains("not_serving")
+                        .contains(causes));
+        Eventually.stays(
+                "the condition keeps the cause",
+                RETRIES,
+                () -> member.ask(ConditionJson.WORD).contains(causes[0]));
+        assertThat(peers.run("doctor", "--server", member.address())).contains(causes);
+        for (String cause : causes) {
+            assertThat(NamedPeers.warnings(member, cause)).hasSize(1);
+        }
+        assertThat(NamedPeers.warnings(member, "").stream().map(line -> line.substring(line.lastIndexOf("] - ") + 1)))
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void anUnknownPrincipalIsNamed() throws IOException {
+        var peers = NamedPeers.of(testbed, QuorumSasl.REQUIRED, QUORATE, QUORATE);
+        peers.useKerberos();
+        peers.setHost(NamedPeers.ALIAS);
+        peers.ensemble().members().forEach(Member::start);
+        Member member = peers.ensemble().member(1);
+
+        assertNamed(
+                peers,
+                member,
+                "The SASL login with server 2 fails (no ticket for zkquorum/" + NamedPeers.ALIAS,
+                "not found in Kerberos database");
+        assertThat(peers.doctor(member))
+                .contains("Quorate: The SASL login with server 2 fails", "set kerberos.canonicalizeHostNames=true");
+    }
+
+    /// The server with the smaller id needs its password only for the quorum port.
+    @ParameterizedTest
+    @CsvSource({"1, the quorum port of server 2", "2, server 1"})
+    void aWrongPasswordIsNamed(int id, String peer) throws IOException {
+        var peers = NamedPeers.of(testbed, QuorumSasl.REQUIRED, QUORATE, QUORATE);
+        Member member = QuorumSasl.configure(peers.ensemble()).member(id);
+        member.configure("quorum.auth.learner.saslLoginContext=Stranger");
+        peers.ensemble().members().forEach(Member::start);
+
+        assertNamed(peers, member, "The SASL login with " + peer + " fails");
+        assertThat(NamedPeers.warnings(peers.ensemble().member(3 - id), "Mismatched response"))
+                .as("one warning for each port")
+                .hasSizeBetween(1, 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void anUntrustedCertificateIsNamedOnBothServers(int id) throws Exception {
+        var peers = NamedPeers.of(testbed, Map.of(), QUORATE, QUORATE);
+        var trusted = new Authority("authority");
+        for (Member member : peers.ensemble().members()) {
+            Authority issuer = member.id() == id ? new Authority("stranger") : trusted;
+            NamedPeers.useTls(member, issuer.issue("CN=server"), trusted);
+            member.start();
+        }
+
+        assertNamed(peers, peers.ensemble().member(1), "The TLS handshake with server 2 fails");
+        assertNamed(peers, peers.ensemble().member(2), "The TLS handshake with server 1 fails");
+    }
+
+    @Test
+    void anUnknownNameAndAClosedPortAreNamed() throws IOException {
+        var peers = NamedPeers.of(testbed, Map.of(), QUORATE, QUORATE, QUORATE);
+        Member member = peers.ensemble().member(2);
+        Files.writeString(
+                member.config(),
+                Files.readString(member.config()).replaceAll("server\\.1=[^:]+", "server.1=unknown.quorate.test"));
+        member.start();
+
+        assertNamed(peers, member, "The name of server 1 does not resolve", "The connection with server 3 fails");
+    }
+
+    @Test
+    void withExpiredCertificatesAShortPauseCausesNoElection() throws Exception {
+        Ensemble ensemble = testbed.ensemble(3, QUORATE, Map.of()).asProcesses();
+        var authority = new Authority("authority");
+        for (Member member : ensemble.members()) {
+            NamedPeers.useTls(member, authority.issue("CN=server"), authority);
+        }
+        Member leader = ensemble.start().leader();
+        // Replaced after the start, which may be slow.
+        Instant end = Instant.now().plusSeconds(20);
+        for (Member member : ensemble.members()) {
+            Authority.write(
+                    authority.issue("CN=server", builder -> builder.notAfter(end)), NamedPeers.keyStore(member));
+            // A connection makes the server read the file.
+            new Socket(InetAddress.getLoopbackAddress(), member.electionPort()).close();
+        }
+        Eventually.holds("the certificates have expired", () -> Instant.now().isAfter(end));
+        List<Member> followers = ensemble.followers();
+        Eventually.Condition follow = () -> followers.stream().allMatch(member -> member.is(Mode.FOLLOWER));
+
+        leader.freeze();
+        Eventually.stays("the followers wait", Duration.ofMillis(1_500), follow);
+        leader.thaw();
+
+        Eventually.stays(
+                "the roles stay",
+                RETRIES,
+                () -> leader.is(Mode.LEADER) && ensemble.followers().equals(followers));
+        assertThat(NamedPeers.warnings(leader, "could not connect to a new leader"))
+                .hasSize(1);
+    }
+}

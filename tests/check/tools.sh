@@ -4,7 +4,7 @@
 have() { command -v "$1" >/dev/null 2>&1; }
 
 # Prints the Debian packages of what is missing. The acceptance tests use clients in Python, C and JavaScript, a
-# Kerberos server, a browser and Prometheus. With the argument `long`, also Spin and Wine.
+# Kerberos server, a browser and Prometheus. With the argument `long`, also nftables, Spin and Wine.
 missing_packages() {
   have shellcheck || echo shellcheck
   have git || echo git
@@ -23,6 +23,7 @@ missing_packages() {
   have node || echo nodejs
   have npm || echo npm
   have prometheus && have promtool || echo prometheus
+  [ "$1" != long ] || have nft || [ -x /usr/sbin/nft ] || echo nftables
   [ "$1" != long ] || have spin || echo spin
   [ "$1" != long ] || { have wine && [ -f /usr/share/i18n/locales/zh_CN ]; } || echo wine wine64 locales
 }

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 record Client(String name, int server, int sessionMillis, boolean writes, List<String> holds, List<String> awaits) {
     private static final int LIBRARIES = 2;
     static final int LEADER = 2;
+    static final int LONG_SESSION_MILLIS = 30_000;
     static final int WRITE_PAUSE_MILLIS = 500;
 
     /// The end of the name of a holder that dies when the schedule begins.
@@ -37,7 +38,8 @@ record Client(String name, int server, int sessionMillis, boolean writes, List<S
                     .filter(client -> client.serverOfNextOwner() == here)
                     .flatMap(client -> client.holds().stream())
                     .toList();
-            clients.add(new Client(library + "-waits-at-" + server, server, 30_000, true, List.of(), locks));
+            clients.add(
+                    new Client(library + "-waits-at-" + server, server, LONG_SESSION_MILLIS, true, List.of(), locks));
         }
         return clients;
     }
@@ -55,6 +57,10 @@ record Client(String name, int server, int sessionMillis, boolean writes, List<S
     /// Faults begin at the leader or the first follower, so the second follower can pass their locks on.
     private int serverOfNextOwner() {
         return server == 1 ? 0 : 1;
+    }
+
+    boolean hasLongSession() {
+        return sessionMillis >= LONG_SESSION_MILLIS;
     }
 
     boolean dies() {

@@ -7,6 +7,7 @@ enum Column {
     TWO_OWNERS("two owners, s"),
     DEAD_LOCK("dead holder's lock free, s"),
     DISCONNECTS("disconnects"),
+    NEEDLESS_DISCONNECTS("disconnects of 30 s sessions by faults up to 5 s"),
     LOST_SESSIONS("lost sessions"),
     FAILED_REQUESTS("failed requests"),
     ELECTIONS("elections"),
@@ -15,7 +16,7 @@ enum Column {
     private static final double TICK_SECONDS = 2;
 
     /// The Java client waits for up to this time, at random, before it reconnects.
-    private static final double RECONNECT_SECONDS = 1;
+    static final double RECONNECT_SECONDS = 1;
 
     final String title;
 
@@ -28,6 +29,7 @@ enum Column {
             case TWO_OWNERS -> result.twoOwnersSeconds();
             case DEAD_LOCK -> result.deadLockSeconds();
             case DISCONNECTS -> result.disconnects();
+            case NEEDLESS_DISCONNECTS -> result.needlessDisconnects();
             case LOST_SESSIONS -> result.lostSessions();
             case FAILED_REQUESTS -> result.failedRequests();
             case ELECTIONS -> result.elections();
@@ -52,7 +54,7 @@ enum Column {
     double tolerance(Schedule schedule) {
         int writers = Client.countAtOneServer(client -> client.writes() && schedule.canDisconnect(client));
         return switch (this) {
-            case TWO_OWNERS, ELECTIONS -> 0;
+            case TWO_OWNERS, NEEDLESS_DISCONNECTS, ELECTIONS -> 0;
             // Sessions expire at ticks, and followers report their sessions twice per tick.
             case DEAD_LOCK -> 1.5 * TICK_SECONDS;
             // The two ensembles elect different leaders, so a later fault can hit a moved client in only one of them.
@@ -73,7 +75,8 @@ enum Column {
         return switch (this) {
             case DEAD_LOCK -> (result.deadLocksAreFree() ? "" : "> ") + Math.round(value);
             case TWO_OWNERS, LONGEST_WAIT -> value == 0 ? "0" : String.format(Locale.ROOT, "%.1f", value);
-            case DISCONNECTS, LOST_SESSIONS, FAILED_REQUESTS, ELECTIONS -> Long.toString(Math.round(value));
+            case DISCONNECTS, NEEDLESS_DISCONNECTS, LOST_SESSIONS, FAILED_REQUESTS, ELECTIONS ->
+                Long.toString(Math.round(value));
         };
     }
 }

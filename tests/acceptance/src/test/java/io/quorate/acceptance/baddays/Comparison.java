@@ -23,6 +23,11 @@ record Comparison(Testbed testbed, Path report, int together) {
 
     private record Task(Row row, Flavor flavor) {}
 
+    static List<Flavor> systems() {
+        String names = System.getProperty("baddays.systems", "QUORATE,APACHE");
+        return Stream.of(names.split(",", -1)).map(Flavor::valueOf).toList();
+    }
+
     void assertNoWorse(List<Schedule> schedules) throws Exception {
         String names = System.getProperty("baddays.schedules", ".*");
         List<Row> rows = schedules.stream()
@@ -32,10 +37,8 @@ record Comparison(Testbed testbed, Path report, int together) {
         assertThat(rows).as("schedules named %s", names).isNotEmpty();
         Testbed.remove(report);
         Files.createDirectories(report);
-        String[] systems =
-                System.getProperty("baddays.systems", "QUORATE,APACHE").split(",", -1);
         var batches = rows.stream()
-                .flatMap(row -> Stream.of(systems).map(system -> new Task(row, Flavor.valueOf(system))))
+                .flatMap(row -> systems().stream().map(system -> new Task(row, system)))
                 .gather(Gatherers.windowFixed(Integer.getInteger("baddays.together", together)));
         for (List<Task> batch : batches.toList()) {
             runTogether(batch);

@@ -6,10 +6,16 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.state.ConnectionState;
+import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ConnectStringParser;
@@ -18,10 +24,13 @@ import org.apache.zookeeper.client.StaticHostProvider;
 
 /// The {@link Client}s that use Curator and its `InterProcessMutex`.
 final class CuratorClients implements AutoCloseable {
+    static final Duration BURST = Duration.ofMillis(500);
+
+    private static final Duration BURST_PAUSE = Duration.ofMillis(5);
     private static final int RETRY_MILLIS = 100;
 
     private final Journal journal;
-    private final List<CuratorContender> curators = new ArrayList<>();
+    private final Map<String, CuratorContender> curators = new HashMap<>();
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean closed;
 
@@ -53,13 +62,22 @@ final class CuratorClients implements AutoCloseable {
     ///
     /// @param hosts tried in this order
     void start(Client client, String hosts) throws Exception {
+        connect(client, hosts);
+        if (client.writes()) {
+            String _ = curator(client.name()).create().orSetData().forPath("/" + client.name());
+            startWriting(client.name());
+        }
+    }
+
+    /// Like {@link #start}, but the client does not write.
+    void connect(Client client, String hosts) throws Exception {
         String name = client.name();
         var curator = new CuratorContender(
                 hosts,
                 Duration.ofMillis(client.sessionMillis()),
                 (_, timeout, watcher, readOnly) -> new ZooKeeper(hosts, timeout, watcher, readOnly, inOrder(hosts)),
                 state -> journal.add(name, kind(state), ""));
-        curators.add(curator);
+        curators.put(name, curator);
         curator.awaitConnected();
         for (String lock : client.holds()) {
             curator.acquireAndKeep(lock);
@@ -68,10 +86,33 @@ final class CuratorClients implements AutoCloseable {
         for (String lock : client.awaits()) {
             threads.add(Thread.ofPlatform().daemon().start(() -> await(name, curator, lock)));
         }
-        if (client.writes()) {
-            String _ = curator.client().create().orSetData().forPath("/" + name);
-            threads.add(Thread.ofPlatform().daemon().start(() -> keepWriting(name, curator.client())));
-        }
+    }
+
+    /// Creates the znode to which the client writes, and an ephemeral one.
+    void createZnodes(String name) throws Exception {
+        String _ = curator(name).create().orSetData().forPath("/" + name);
+        String _ =
+                curator(name).create().withMode(CreateMode.EPHEMERAL_SEQUENTIAL).forPath("/" + name + "/alive-");
+    }
+
+    void startWriting(String name) {
+        CuratorFramework curator = curator(name);
+        threads.add(Thread.ofPlatform().daemon().start(() -> keepWriting(name, curator)));
+    }
+
+    /// Sends writes for the time of {@link #BURST} without waiting for replies, so that some are in flight at a fault.
+    void startBurst(String name) throws Exception {
+        ZooKeeper session = curator(name).getZookeeperClient().getZooKeeper();
+        threads.add(Thread.ofPlatform().daemon().start(() -> {
+            for (long i = 0; i < BURST.dividedBy(BURST_PAUSE); i++) {
+                session.setData("/" + name, new byte[1], -1, (_, _, _, _) -> {}, null);
+                LockSupport.parkNanos(BURST_PAUSE.toNanos());
+            }
+        }));
+    }
+
+    private CuratorFramework curator(String name) {
+        return Objects.requireNonNull(curators.get(name), name).client();
     }
 
     private void await(String name, CuratorContender curator, String lock) {
@@ -120,6 +161,9 @@ final class CuratorClients implements AutoCloseable {
     public void close() {
         closed = true;
         threads.forEach(Thread::interrupt);
-        curators.forEach(CuratorContender::close);
+        // A client without a server takes a second or two to close.
+        try (var closers = Executors.newCachedThreadPool()) {
+            curators.values().forEach(curator -> closers.execute(curator::close));
+        }
     }
 }

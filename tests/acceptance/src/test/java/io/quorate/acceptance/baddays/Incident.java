@@ -11,6 +11,13 @@ record Incident(int afterMillis, Mode role, Fault fault, int lengthMillis) {
     /// A client pings after a third of its session timeout, kazoo up to this much earlier.
     private static final int PING_JITTER_MILLIS = 400;
 
+    private static final int BRIEF_MILLIS = 5_000;
+
+    /// Whether each client with a long session can stay connected. A server that stops always loses its clients.
+    boolean isBrief() {
+        return lengthMillis <= BRIEF_MILLIS && fault.stops() == Fault.Stops.NONE;
+    }
+
     /// Whether a client of the target can lose its connection. A client gives up after two thirds of its session
     /// timeout without a reply, and up to one third has passed when the fault begins.
     boolean canDisconnect(Client client) {

@@ -24,6 +24,12 @@ final class Journal {
         WRITTEN,
         /// A new epoch has begun at some time before.
         ELECTED,
+        /// The client has a session of 30 s.
+        LONG_SESSION,
+        /// A fault begins for which {@link Incident#isBrief} holds.
+        BRIEF_FAULT,
+        /// Any other fault begins.
+        FAULT,
         /// A line for the reader of the timeline.
         NOTE
     }
@@ -64,6 +70,37 @@ final class Journal {
         return replay.end(endNanos);
     }
 
+    /// A copy with the entries of these clients.
+    synchronized Journal of(Set<String> clients) {
+        var part = new Journal();
+        entries.stream().filter(entry -> clients.contains(entry.client())).forEach(part::add);
+        return part;
+    }
+
+    /// How many clients have lost their connection at least once.
+    int disconnectedClients(long startNanos, long endNanos) {
+        return (int) until(endNanos).stream()
+                .filter(entry -> entry.nanos() >= startNanos)
+                .filter(entry -> entry.kind() == Kind.SUSPENDED || entry.kind() == Kind.LOST)
+                .map(Entry::client)
+                .distinct()
+                .count();
+    }
+
+    /// The clients that have begun and completed a write since this time.
+    Set<String> servedSince(long nanos) {
+        var begun = new HashSet<String>();
+        var served = new HashSet<String>();
+        for (Entry entry : until(Long.MAX_VALUE)) {
+            if (entry.kind() == Kind.WRITING && entry.nanos() >= nanos) {
+                begun.add(entry.client());
+            } else if (entry.kind() == Kind.WRITTEN && begun.contains(entry.client())) {
+                served.add(entry.client());
+            }
+        }
+        return served;
+    }
+
     /// All but the writes that succeed, with seconds since the start.
     List<String> timeline(long startNanos, long endNanos) {
         return until(endNanos).stream()
@@ -87,10 +124,13 @@ final class Journal {
         private final Map<String, Long> sharedNanosByLock = new HashMap<>();
         private final Map<String, Long> orphanedSinceByLock = new HashMap<>();
         private final Map<String, Long> waitingSinceByClient = new HashMap<>();
+        private final Set<String> longSessions = new HashSet<>();
+        private boolean lastFaultIsBrief;
         private long nowNanos;
         private long longestOrphanedNanos;
         private long longestWaitNanos;
         private int disconnects;
+        private int needlessDisconnects;
         private int lostSessions;
         private int failedRequests;
         private int elections;
@@ -112,9 +152,9 @@ final class Journal {
                     orphanedSinceByLock.remove(entry.detail());
                 }
                 case CONNECTED -> disconnected.remove(client);
-                case SUSPENDED -> disconnects += disconnected.add(client) ? count : 0;
+                case SUSPENDED -> onDisconnect(client, count);
                 case LOST -> {
-                    disconnects += disconnected.add(client) ? count : 0;
+                    onDisconnect(client, count);
                     lostSessions += count;
                     holdersByLock.values().forEach(holders -> holders.remove(client));
                 }
@@ -123,7 +163,17 @@ final class Journal {
                 case FAILED -> failedRequests += count;
                 case WRITTEN -> waitingSinceByClient.remove(client);
                 case ELECTED -> elections++;
+                case LONG_SESSION -> longSessions.add(client);
+                case BRIEF_FAULT -> lastFaultIsBrief = true;
+                case FAULT -> lastFaultIsBrief = false;
                 case NOTE -> {}
+            }
+        }
+
+        private void onDisconnect(String client, int count) {
+            if (disconnected.add(client)) {
+                disconnects += count;
+                needlessDisconnects += lastFaultIsBrief && longSessions.contains(client) ? count : 0;
             }
         }
 
@@ -166,7 +216,8 @@ final class Journal {
                     lostSessions,
                     failedRequests,
                     longestWaitNanos / 1e9,
-                    elections);
+                    elections,
+                    needlessDisconnects);
         }
     }
 }

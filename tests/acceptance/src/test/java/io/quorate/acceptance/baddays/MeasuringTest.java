@@ -23,7 +23,7 @@ final class MeasuringTest {
         at(11, "first", Kind.LOST);
         at(12, "first", Kind.CONNECTED);
 
-        assertThat(result()).isEqualTo(new Result(3, 0, true, 1, 1, 0, 0, 0));
+        assertThat(result()).isEqualTo(new Result(3, 0, true, 1, 1, 0, 0, 0, 0));
     }
 
     @Test
@@ -42,10 +42,10 @@ final class MeasuringTest {
         at(-1, "first", Kind.WRITING);
         at(0, "first", Kind.DIED);
         at(1, "first", Kind.SUSPENDED);
-        assertThat(result()).isEqualTo(new Result(0, 30, false, 0, 0, 0, 0, 0));
+        assertThat(result()).isEqualTo(new Result(0, 30, false, 0, 0, 0, 0, 0, 0));
 
         at(21, "next", Kind.ACQUIRED);
-        assertThat(result()).isEqualTo(new Result(0, 21, true, 0, 0, 0, 0, 0));
+        assertThat(result()).isEqualTo(new Result(0, 21, true, 0, 0, 0, 0, 0, 0));
     }
 
     @Test
@@ -54,29 +54,55 @@ final class MeasuringTest {
         at(1, "writer", Kind.WRITING);
         at(3, "writer", Kind.FAILED);
         at(5, "writer", Kind.WRITTEN);
-        assertThat(result()).isEqualTo(new Result(0, 0, true, 0, 0, 1, 4, 0));
+        assertThat(result()).isEqualTo(new Result(0, 0, true, 0, 0, 1, 4, 0, 0));
 
         at(20, "writer", Kind.WRITING);
         assertThat(result().longestWaitSeconds()).isEqualTo(10);
     }
 
     @Test
-    void onlyWhatExceedsTheToleranceIsWorse() {
-        var zooKeeper = new Result(5, 21, true, 4, 0, 0, 4, 0);
-        Row within = row(new Result(0, 24, true, 4, 0, 0, 5.5, 0), zooKeeper);
-        Row beyond = row(new Result(1, 60, false, 5, 1, 1, 5.6, 0), zooKeeper);
+    void aDisconnectOfALongSessionByABriefFaultCountsSeparately() {
+        at(-1, "long", Kind.LONG_SESSION);
+        at(1, "-", Kind.BRIEF_FAULT);
+        at(3, "short", Kind.SUSPENDED);
+        at(7, "long", Kind.SUSPENDED);
+        at(8, "long", Kind.CONNECTED);
+        at(10, "-", Kind.FAULT);
+        at(20, "long", Kind.SUSPENDED);
 
-        assertThat(within.line()).isEqualTo("| no fault | 0 / 5.0 | 24 / 21 | 4 / 4 | 0 / 0 | 0 / 0 | 5.5 / 4.0 |\n");
+        assertThat(result().disconnects()).isEqualTo(3);
+        assertThat(result().needlessDisconnects()).isEqualTo(1);
+    }
+
+    @Test
+    void onlyAWriteThatBeginsAfterAFaultShowsThatServiceIsBack() {
+        at(-1, "early", Kind.WRITING);
+        at(1, "early", Kind.WRITTEN);
+        at(2, "early", Kind.WRITING);
+        at(2, "late", Kind.WRITING);
+        at(3, "late", Kind.WRITTEN);
+
+        assertThat(journal.servedSince(0)).containsExactly("late");
+    }
+
+    @Test
+    void onlyWhatExceedsTheToleranceIsWorse() {
+        var zooKeeper = new Result(5, 21, true, 4, 0, 0, 4, 0, 0);
+        Row within = row(new Result(0, 24, true, 4, 0, 0, 5.5, 0, 0), zooKeeper);
+        Row beyond = row(new Result(1, 60, false, 5, 1, 1, 5.6, 0, 1), zooKeeper);
+
+        assertThat(within.line())
+                .isEqualTo("| no fault | 0 / 5.0 | 24 / 21 | 4 / 4 | 0 / 0 | 0 / 0 | 0 / 0 | 5.5 / 4.0 |\n");
         assertThat(beyond.worse()).isEqualTo(QUIET.columns());
         assertThat(beyond.line()).contains("**> 60 / 21**");
     }
 
     @Test
     void theToleranceCountsOnlyClientsThatAFaultCanDisconnect() {
-        assertThat(tolerances("short-pause")).containsExactly(0, 3, 0, 0, 0, 1.5);
-        assertThat(tolerances("recurring-pauses")).containsExactly(0, 3, 2, 1, 0, 1.5);
-        assertThat(tolerances("follower-disk")).containsExactly(0, 3, 2, 1, 4, 3.5);
-        assertThat(tolerances("pause-then-cut")).containsExactly(0, 3, 8, 1, 4, 3.5);
+        assertThat(tolerances("short-pause")).containsExactly(0, 3, 0, 0, 0, 0, 1.5);
+        assertThat(tolerances("recurring-pauses")).containsExactly(0, 3, 2, 0, 1, 0, 1.5);
+        assertThat(tolerances("follower-disk")).containsExactly(0, 3, 2, 0, 1, 4, 3.5);
+        assertThat(tolerances("pause-then-cut")).containsExactly(0, 3, 8, 0, 1, 4, 3.5);
     }
 
     private static double[] tolerances(String name) {

@@ -5,6 +5,7 @@ package io.quorate.acceptance.baddays;
 ///
 /// @param deadLockSeconds from a holder's death until the next client has its lock, or else until the end
 /// @param longestWaitSeconds from the first attempt of a write until its success, or else until the end
+/// @param needlessDisconnects those of long sessions, from the start of a brief fault until the next fault
 record Result(
         double twoOwnersSeconds,
         double deadLockSeconds,
@@ -13,4 +14,5 @@ record Result(
         int lostSessions,
         int failedRequests,
         double longestWaitSeconds,
-        int elections) {}
+        int elections,
+        int needlessDisconnects) {}

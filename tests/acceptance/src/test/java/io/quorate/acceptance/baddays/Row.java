@@ -44,7 +44,7 @@ record Row(Schedule schedule, Map<Flavor, Result> results) {
                 + "\nIn bold cells, Quorate is worse by more than the tolerance; see docs/failover.md.\n";
     }
 
-    private static String line(String first, Stream<String> cells) {
+    static String line(String first, Stream<String> cells) {
         return cells.collect(joining(" | ", "| " + first + " | ", " |\n"));
     }
 }

@@ -49,7 +49,7 @@ record Schedule(
     List<Column> columns() {
         return overload == null
                 ? List.copyOf(EnumSet.complementOf(EnumSet.of(Column.ELECTIONS)))
-                : List.copyOf(EnumSet.complementOf(EnumSet.of(Column.DEAD_LOCK)));
+                : List.copyOf(EnumSet.complementOf(EnumSet.of(Column.DEAD_LOCK, Column.NEEDLESS_DISCONNECTS)));
     }
 
     /// The fixed schedules, and those of the seed.

@@ -22,11 +22,12 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /// One schedule against one system. Call {@link #startServers}, {@link #startClients} and {@link #run}, in this order.
 final class Trial implements AutoCloseable {
     /// The values of the sample configuration of both systems, and the defaults that the harness would override.
-    private static final Map<String, String> SHIPPED = Map.of(
+    static final Map<String, String> SHIPPED = Map.of(
             "minSessionTimeout", "4000",
             "maxSessionTimeout", "40000");
 
@@ -69,19 +70,23 @@ final class Trial implements AutoCloseable {
 
     /// Server 3 leads, as it has the highest id in the first quorum.
     void startServers() {
-        String home = System.getProperty("baddays.home");
         for (Member member : ensemble.members()) {
             assertThat(member.config()).content().doesNotContain("leaderTimeoutMillis", "maxClientHoldMillis");
             HangingDisk _ = new HangingDisk(member);
-            if (home != null) {
-                member.useRelease(Path.of(home).toAbsolutePath());
-            }
+            useChosenRelease(member);
         }
         ensemble.member(1).start();
         ensemble.member(3).start();
         ensemble.awaitServing();
         ensemble.members().stream().filter(member -> !member.alive()).forEach(Member::start);
         ensemble.awaitServing();
+    }
+
+    static void useChosenRelease(Member member) {
+        String home = System.getProperty("baddays.home");
+        if (home != null) {
+            member.useRelease(Path.of(home).toAbsolutePath());
+        }
     }
 
     void startClients() throws Exception {
@@ -98,6 +103,9 @@ final class Trial implements AutoCloseable {
         for (Client client : Client.of("kazoo")) {
             kazoo.start(client, hostsFor(client, servers));
         }
+        Stream.concat(Client.of("curator").stream(), Client.of("kazoo").stream())
+                .filter(Client::hasLongSession)
+                .forEach(client -> journal.add(client.name(), Kind.LONG_SESSION, ""));
     }
 
     private String hostsFor(Client client, List<Member> servers) {
@@ -145,8 +153,12 @@ final class Trial implements AutoCloseable {
 
     /// Every quorum has a server besides 2, which may be empty.
     private long newestEpoch() throws IOException {
+        return newestEpoch(ensemble.allExcept(ensemble.member(2)));
+    }
+
+    static long newestEpoch(List<Member> members) throws IOException {
         long newest = 0;
-        for (Member member : ensemble.allExcept(ensemble.member(2))) {
+        for (Member member : members) {
             newest = Math.max(
                     newest,
                     Long.parseLong(Files.readAllLines(member.versionTwo().resolve("currentEpoch"))
@@ -158,7 +170,7 @@ final class Trial implements AutoCloseable {
     /// Returns when the fault is over.
     private void inject(Incident incident) {
         Member target = ensemble.inRole(incident.role());
-        note(incident + ": server " + target.id());
+        journal.add("-", incident.isBrief() ? Kind.BRIEF_FAULT : Kind.FAULT, incident + ": server " + target.id());
         long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(incident.lengthMillis());
         incident.fault().hit(target, ensemble, () -> {
             while (endNanos - System.nanoTime() > 0) {

@@ -7,6 +7,8 @@
 /// Unlike other tests, these wait for times and compare times, as times are their subject. The limit is ZooKeeper's
 /// result on the same machine at the same moment, plus the tolerance of a
 /// {@link io.quorate.acceptance.baddays.Column}. Each schedule runs once.
+///
+/// {@link io.quorate.acceptance.baddays.NetworkDaysTest} compares the systems on a real network instead of proxies.
 @NullMarked
 package io.quorate.acceptance.baddays;
 

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The servers of one ensemble, on loopback.
+/// The servers of one ensemble, on loopback unless they have hosts of their own.
 public final class Ensemble implements AutoCloseable {
     /// The servers' timing is as shipped. Only clients get a wider choice of session timeouts.
     private static final Map<String, String> SETTINGS = Map.of(
@@ -61,6 +61,7 @@ public final class Ensemble implements AutoCloseable {
     /// Whether the traffic passes through {@link #proxies}, and how the servers find them.
     enum Network {
         DIRECT,
+        DIRECT_BY_NAME,
         PROXIES_BY_PORT,
         PROXIES_BY_NAME
     }
@@ -72,17 +73,23 @@ public final class Ensemble implements AutoCloseable {
         var all = new ArrayList<Member>();
         for (Flavor flavor : plan.flavors()) {
             int id = all.size() + 1;
-            String host =
-                    network == Network.PROXIES_BY_NAME ? "server-" + id : "127.0.0." + (separateAddresses ? id : 1);
+            String host = switch (network) {
+                case DIRECT_BY_NAME -> "server-" + id + ".quorate.test";
+                case PROXIES_BY_NAME -> "server-" + id;
+                case DIRECT, PROXIES_BY_PORT -> "127.0.0." + (separateAddresses ? id : 1);
+            };
             all.add(new Member(id, directory.resolve("server-" + id), flavor, host));
         }
         members = Collections.unmodifiableList(all);
         proxies = switch (network) {
-            case DIRECT -> null;
+            case DIRECT, DIRECT_BY_NAME -> null;
             case PROXIES_BY_PORT -> EnsembleProxies.byPort(members);
             case PROXIES_BY_NAME -> EnsembleProxies.byName(members);
         };
         var merged = new HashMap<>(SETTINGS);
+        if (network == Network.DIRECT_BY_NAME) {
+            merged.remove("clientPortAddress");
+        }
         merged.putAll(settings);
         syncLimit = Duration.ofMillis(
                 (long) Integer.parseInt(merged.get("tickTime")) * Integer.parseInt(merged.get("syncLimit")));

@@ -53,6 +53,7 @@ public final class Member {
     private @Nullable String containerCheckInterval;
     private final Map<String, String> environment = new HashMap<>();
     private final Map<String, String> properties = new HashMap<>();
+    private List<String> launcher = List.of();
     private Path dataDirectory;
     private @Nullable RunningServer server;
     private @Nullable HangingDisk disk;
@@ -129,7 +130,7 @@ public final class Member {
         return clientPort;
     }
 
-    String host() {
+    public String host() {
         return host;
     }
 
@@ -196,6 +197,12 @@ public final class Member {
     /// Sets an environment variable from the next start on, and so runs the server as a process.
     public void setEnvironment(String variable, String value) {
         environment.put(variable, value);
+    }
+
+    /// Runs the server as a process of this program, from the next start on; see {@link Command#through}.
+    public void launchThrough(List<String> launcher) {
+        this.launcher = List.copyOf(launcher);
+        forked = true;
     }
 
     void attach(HangingDisk disk) {
@@ -266,7 +273,8 @@ public final class Member {
                         variables.merge("JAVA_TOOL_OPTIONS", "-D" + name + "=" + value, (a, b) -> a + " " + b));
         variables.forEach(command::with);
         try {
-            server = new RunningServer.Forked(command.in(directory()).startWithLog(log()));
+            server = new RunningServer.Forked(
+                    command.through(launcher).in(directory()).startWithLog(log()));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start " + this, e);
         }

@@ -159,6 +159,13 @@ public final class Testbed
         return ensemble(plan, settings, Ensemble.Network.PROXIES_BY_NAME);
     }
 
+    /// Servers that listen on all addresses, and whose names only the test's name servers know. Give each server a
+    /// network namespace before it starts.
+    public Ensemble ensembleWithHostNames(int servers, Flavor flavor, Map<String, String> settings) {
+        var plan = new Ensemble.Plan(Collections.nCopies(servers, flavor));
+        return ensemble(plan, settings, Ensemble.Network.DIRECT_BY_NAME);
+    }
+
     private Ensemble ensemble(Ensemble.Plan plan, Map<String, String> settings, Ensemble.Network network) {
         return closing(new Ensemble(directory.resolve("ensemble-" + ++ensembles), plan, settings, network));
     }

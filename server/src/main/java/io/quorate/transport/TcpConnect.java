@@ -82,8 +82,15 @@ final class TcpConnect {
         sockets.add(connecting.channel());
         Future<?> next = loop.schedule(this::resolve, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
         var unused = result.addListener(ignored -> next.cancel(false));
-        // A socket that cannot be created reports that on another thread.
-        var unusedToo = connecting.addListener(ignored -> EventLoops.execute(loop, () -> onResult(connecting)));
+        var unusedToo = connecting.addListener(ignored -> {
+            if (connecting.isSuccess()) {
+                // At once: the caller's handlers must see the peer's close, which may be next.
+                onResult(connecting);
+            } else {
+                // A socket that cannot be created reports that on another thread.
+                EventLoops.execute(loop, () -> onResult(connecting));
+            }
+        });
     }
 
     private void onResult(ChannelFuture connecting) {

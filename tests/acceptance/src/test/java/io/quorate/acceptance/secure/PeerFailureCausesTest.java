@@ -69,12 +69,28 @@ final class PeerFailureCausesTest extends OnTestbed {
                 .contains("Quorate: The SASL login with server 2 fails", "set kerberos.canonicalizeHostNames=true");
     }
 
-    /// The server with the smaller id needs its password only for the quorum port.
+    /// The server with the smaller id needs its password only to follow.
+    @Test
+    void aServerThatCannotLogInToTheWinnerLeadsInstead() throws IOException {
+        var peers = NamedPeers.of(testbed, QuorumSasl.REQUIRED, QUORATE, QUORATE);
+        Member member = QuorumSasl.configure(peers.ensemble()).member(1);
+        member.configure("quorum.auth.learner.saslLoginContext=Stranger");
+        peers.ensemble().members().forEach(Member::start);
+
+        Eventually.holds("server 1 leads", () -> member.is(Mode.LEADER));
+        assertThat(NamedPeers.warnings(member, "The SASL login with the quorum port of server 2 fails"))
+                .hasSize(1);
+    }
+
+    /// Without a leader timeout, server 2 wins each election, although server 1 cannot join it.
     @ParameterizedTest
-    @CsvSource({"1, the quorum port of server 2", "2, server 1"})
-    void aWrongPasswordIsNamed(int id, String peer) throws IOException {
+    @CsvSource({"1, the quorum port of server 2, 0", "2, server 1, 800"})
+    void aWrongPasswordIsNamed(int id, String peer, int leaderTimeoutMillis) throws IOException {
         var peers = NamedPeers.of(testbed, QuorumSasl.REQUIRED, QUORATE, QUORATE);
         Member member = QuorumSasl.configure(peers.ensemble()).member(id);
+        for (Member each : peers.ensemble().members()) {
+            each.configure("leaderTimeoutMillis=" + leaderTimeoutMillis);
+        }
         member.configure("quorum.auth.learner.saslLoginContext=Stranger");
         peers.ensemble().members().forEach(Member::start);
 

@@ -12,6 +12,7 @@ import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.replica.Event;
 import io.quorate.transport.PeerFailure;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -71,9 +72,11 @@ final class ElectionConnection extends ByteToMessageDecoder {
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         PeerFailure failure = PeerFailure.of(cause);
         if (!closed && peer == null) {
-            port.onRefused(channel, failure);
+            port.onRefused(channel, cause);
         } else if (!closed && peer != null && failure.cause() != PeerFailure.Cause.CONNECTION) {
             peer.onFailure(failure);
+        } else if (!(cause instanceof IOException)) {
+            close(cause.toString());
         }
         // If the connection has merely broken, the next attempt shows whether that lasts.
         closed = true;

@@ -18,6 +18,7 @@ import io.quorate.transport.PeerFailures;
 import io.quorate.transport.PeerListener;
 import io.quorate.transport.PeerSecurity;
 import io.quorate.transport.PortUnavailableException;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.HashMap;
@@ -189,9 +190,12 @@ public final class ElectionPort implements AutoCloseable {
     }
 
     /// An accepted connection has failed before its hello. Probes of the port just close or reset theirs.
-    void onRefused(Channel channel, PeerFailure failure) {
+    void onRefused(Channel channel, Throwable cause) {
+        PeerFailure failure = PeerFailure.of(cause);
         if (failure.cause() != PeerFailure.Cause.CONNECTION) {
             failures.add(addressOf(channel), failure);
+        } else if (!(cause instanceof IOException)) {
+            warnings.log("Refused the election connection from {}: {}", addressOf(channel), cause.toString());
         }
     }
 
@@ -220,11 +224,7 @@ public final class ElectionPort implements AutoCloseable {
         channel.config().setKeepAlive(settings.keepAlive());
         ElectionConnection connection = new ElectionConnection(this, channel, null);
         security.encryption().acceptPeer(channel);
-        security.sasl()
-                .accept(
-                        channel,
-                        ElectionConnection::helloBytes,
-                        failure -> onRefused(channel, PeerFailure.of(failure)));
+        security.sasl().accept(channel, ElectionConnection::helloBytes, cause -> onRefused(channel, cause));
         channel.pipeline().addLast(connection);
         connection.expectHello(settings.helloTimeoutMillis());
     }

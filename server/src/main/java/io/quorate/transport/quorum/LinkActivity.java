@@ -6,6 +6,7 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
+import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
 /// Detects progress on a link during a long message, so that a slow peer is not taken for a dead one. Owned by
@@ -46,6 +47,9 @@ final class LinkActivity extends ChannelOutboundHandlerAdapter {
 
     private void onWritten(ChannelFuture written) {
         if (!written.isSuccess()) {
+            if (!(written.cause() instanceof IOException)) {
+                written.channel().pipeline().fireExceptionCaught(written.cause());
+            }
             // Netty keeps the channel open if it has no direct memory for a write. Later packets would follow a gap.
             var unused = written.channel().close();
         } else if (streaming || !flushing) {

@@ -1,6 +1,7 @@
 package io.quorate.transport.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class LinkActivityTest {
     @Test
-    void aWriteWithoutDirectMemoryEndsTheLink() {
+    void aWriteWithoutDirectMemoryEndsTheLinkWithItsCause() {
         var socket = new ChannelOutboundHandlerAdapter() {
             @Override
             public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
@@ -23,5 +24,6 @@ final class LinkActivityTest {
         var _ = channel.writeOneOutbound(Unpooled.wrappedBuffer(new byte[1]));
 
         assertThat(channel.isOpen()).isFalse();
+        assertThatThrownBy(channel::checkException).hasMessage("Direct buffer memory");
     }
 }

@@ -12,6 +12,7 @@ import io.quorate.harness.Mode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
@@ -157,5 +158,20 @@ final class PeerFailureCausesTest extends OnTestbed {
                 () -> leader.is(Mode.LEADER) && ensemble.followers().equals(followers));
         assertThat(NamedPeers.warnings(leader, "could not connect to a new leader"))
                 .hasSize(1);
+    }
+
+    @Test
+    void aMalformedHelloIsLoggedWithSaslToo() throws IOException {
+        var peers = NamedPeers.of(testbed, QuorumSasl.REQUIRED, QUORATE, QUORATE);
+        Member member = QuorumSasl.configure(peers.ensemble()).start().member(1);
+        long unknownVersion = -7;
+
+        try (var socket = new Socket(InetAddress.getLoopbackAddress(), member.electionPort())) {
+            socket.getOutputStream()
+                    .write(ByteBuffer.allocate(64).putLong(unknownVersion).array());
+            Eventually.holds(
+                    "the log has the reason",
+                    () -> !NamedPeers.warnings(member, "MalformedException").isEmpty());
+        }
     }
 }

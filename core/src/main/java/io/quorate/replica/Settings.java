@@ -41,6 +41,11 @@ public record Settings(
         return txns.maxProposalBytes();
     }
 
+    /// The maximum size of the txns that a server keeps for its held clients.
+    public long maxMissedTxnBytes() {
+        return 2 * txnCacheBytes;
+    }
+
     /// How long this server, as the leader, keeps a session beyond its timeout, so that servers can confirm it without
     /// waiting. ZooKeeper's rounding to ticks gives as much on average. 0 if sessions are not confirmed.
     public int sessionGraceMillis() {

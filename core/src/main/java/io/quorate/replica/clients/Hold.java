@@ -101,7 +101,7 @@ final class Hold {
         startedAtNanos = clock.nowNanos();
         long maxNanos = TimeUnit.MILLISECONDS.toNanos(settings.failover().maxHoldMillis());
         handshakeWait.start(startedAtNanos, Math.min(HANDSHAKE_NANOS, maxNanos));
-        missed = new MissedTxns(history.tree(), 2 * settings.txnCacheBytes());
+        missed = new MissedTxns(history.tree(), settings.maxMissedTxnBytes());
         restartHandshakes();
         if (!lost.logsSessionMoves()) {
             clients.all().forEach(Client::markMayHaveMovedUnlogged);

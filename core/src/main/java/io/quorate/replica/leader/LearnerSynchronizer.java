@@ -50,7 +50,7 @@ public final class LearnerSynchronizer {
         this.onCaughtUp = onCaughtUp;
         this.retry = retry;
         unfinished = new UnfinishedSnapshots(history, settings.guards().memoryLimitBytes());
-        throttler = new LearnerSyncThrottler(settings.peers().syncs(), 2 * settings.txnCacheBytes(), learners.all());
+        throttler = new LearnerSyncThrottler(settings.peers().syncs(), settings.maxMissedTxnBytes(), learners.all());
     }
 
     /// Starts to synchronize the learner.

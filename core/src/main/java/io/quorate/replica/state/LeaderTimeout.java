@@ -104,8 +104,7 @@ public final class LeaderTimeout {
     }
 
     /// How far silences may raise the timeout. Sessions are not confirmed during a silence, so an election is better
-    /// than a wait
-    /// that their clients would not survive.
+    /// than a wait that their clients would not survive.
     @SuppressWarnings("ReferenceEquality") // immutable, and replaced when it changes
     private long maxNanos() {
         var sessions = history.tree().sessions();

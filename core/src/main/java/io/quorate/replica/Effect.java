@@ -155,6 +155,9 @@ public sealed interface Effect {
     /// Describes a step of an election for operators, such as a changed vote and its reason.
     record ElectionProgress(Sentence sentence) implements Report {}
 
+    /// @param isSlow whether this server would join a new leader too late for its held clients
+    record RejoinEstimated(boolean isSlow) implements Report {}
+
     record StateChanged(ServerState state, String detail) implements Report {}
 
     /// A new configuration is active.

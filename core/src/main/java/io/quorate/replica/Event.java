@@ -161,8 +161,8 @@ public sealed interface Event {
     /// An operator has downloaded a snapshot, which counts as a backup.
     record BackupTaken() implements ForEveryRole {}
 
-    /// @param wouldFail whether a member lacks a valid certificate or Kerberos ticket for new connections
-    record ReconnectsChecked(boolean wouldFail) implements ForEveryRole {}
+    /// @param isNeeded whether a member could not connect to a new leader, or would join it too slowly
+    record PatienceChanged(boolean isNeeded) implements ForEveryRole {}
 
     /// An operator has reloaded the configuration. {@link Settings#reloaded} says which settings are taken.
     record SettingsReloaded(Settings settings) implements ForEveryRole {}

@@ -265,7 +265,7 @@ class SessionConfirmationTest {
 
     @Test
     void aLeaderStaysWhileNoServerCouldConnectToAnother() {
-        LongStream.of(1, 2, 3).forEach(id -> ensemble.server(id).post(new Event.ReconnectsChecked(true)));
+        LongStream.of(1, 2, 3).forEach(id -> ensemble.server(id).post(new Event.PatienceChanged(true)));
 
         pause(3, 5000);
         ensemble.settle();

@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ public final class RecentEvents {
     private volatile @Nullable Impasse impasse;
     private volatile PeerFailures electionFailures = PeerFailures.ofElectionPort();
     private volatile PeerFailures quorumFailures = PeerFailures.ofQuorumPort();
+    private volatile PeerFailures learnerFailures = PeerFailures.ofQuorumPort();
 
     public RecentEvents() {
         add("start", Sentence.of("The server starts."), new Fields());
@@ -111,7 +113,8 @@ public final class RecentEvents {
         return known.stream().filter(server -> !disconnected.contains(server)).toList();
     }
 
-    public void showFailuresOf(PeerFailures electionPort, PeerFailures quorumPort) {
+    public void showFailuresOf(PeerFailures electionPort, PeerFailures quorumPort, PeerFailures ofLearners) {
+        learnerFailures = ofLearners;
         electionFailures = electionPort;
         quorumFailures = quorumPort;
     }
@@ -121,6 +124,11 @@ public final class RecentEvents {
     public List<PeerFailures.Current> peerFailures() {
         return Stream.concat(electionFailures.current().stream(), quorumFailures.current().stream())
                 .toList();
+    }
+
+    /// A certificate or a login that this server has rejected lately.
+    public Optional<Sentence> lastRejection() {
+        return electionFailures.lastRejection().or(learnerFailures::lastRejection);
     }
 
     /// Why the running voters elect no leader; null if no loss of data prevents it.

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -21,13 +22,16 @@ public final class PeerFailures {
     /// A peer that starts or restarts refuses connections for a moment.
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /// ZooKeeper repeats an attempt after at most a minute.
+    private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(70);
+
     /// Any address can connect.
     private static final int MAX_PEERS = 256;
 
     /// The failure of a member.
     public record Current(ServerId server, PeerFailure failure, Sentence description) {}
 
-    private record Entry(PeerFailure failure, long sinceNanos, Set<PeerFailure.Cause> logged) {}
+    private record Entry(PeerFailure failure, long sinceNanos, long lastNanos, Set<PeerFailure.Cause> logged) {}
 
     private final boolean isElectionPort;
     private final LongSupplier clock;
@@ -51,11 +55,15 @@ public final class PeerFailures {
 
     /// @param peer its {@link ServerId}, or else its address
     public synchronized void add(Object peer, PeerFailure failure) {
+        long nowNanos = clock.getAsLong();
         Entry earlier = entries.remove(peer);
         Entry entry = earlier == null
-                ? new Entry(failure, clock.getAsLong(), EnumSet.noneOf(PeerFailure.Cause.class))
+                ? new Entry(failure, nowNanos, nowNanos, EnumSet.noneOf(PeerFailure.Cause.class))
                 : new Entry(
-                        hides(failure, earlier) ? earlier.failure() : failure, earlier.sinceNanos(), earlier.logged());
+                        hides(failure, earlier) ? earlier.failure() : failure,
+                        earlier.sinceNanos(),
+                        nowNanos,
+                        earlier.logged());
         entries.put(peer, entry);
         if (entries.size() > MAX_PEERS) {
             entries.pollFirstEntry();
@@ -112,5 +120,15 @@ public final class PeerFailures {
                         describe(entry.getKey(), entry.getValue().failure())))
                 .sorted(Comparator.comparing(Current::server))
                 .toList();
+    }
+
+    /// The last certificate or login that this port has rejected lately. Its sender need not be a member.
+    public synchronized Optional<Sentence> lastRejection() {
+        return entries.reversed().entrySet().stream()
+                .filter(entry -> !(entry.getKey() instanceof ServerId)
+                        && entry.getValue().failure().cause() != PeerFailure.Cause.CONNECTION
+                        && clock.getAsLong() - entry.getValue().lastNanos() < RECENT_NANOS)
+                .findFirst()
+                .map(entry -> describe(entry.getKey(), entry.getValue().failure()));
     }
 }

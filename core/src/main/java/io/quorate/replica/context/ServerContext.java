@@ -104,7 +104,7 @@ public final class ServerContext {
                 outbox);
         disk = new DiskWatchdog(this::settings, history, clock, outbox);
         listening = new ListeningTime(settings.failover(), clock, disk);
-        leaderTimeout = new LeaderTimeout(this::settings, history, disk, clock);
+        leaderTimeout = new LeaderTimeout(this::settings, history, disk, clock, outbox);
         sessionIds = new SessionIdGenerator(
                 settings.self(), startMillis, random.nextLong(MIN_SESSION_ID_GAP, MAX_SESSION_ID_GAP));
         skipLiveSessionIds();

@@ -200,8 +200,8 @@ public final class Replica {
             case Event.SnapshotTaken ignored -> snapshotSchedule.onSnapshotTaken(clock.nowNanos());
             case Event.SessionTerminated(var session) -> pipeline.terminate(session);
             case Event.HandOverRequested(var successor) -> requestHandOver(successor);
-            case Event.ReconnectsChecked(boolean wouldFail) ->
-                context.leaderTimeout().setReconnectsFail(wouldFail);
+            case Event.PatienceChanged(boolean isNeeded) ->
+                context.leaderTimeout().setPatient(isNeeded);
             case Event.BackupTaken ignored -> context.onBackup(false);
             case Event.SettingsReloaded(var settings) -> context.reload(settings, role.isBroadcasting());
             case Event.RestoreRequested(var tree) -> restore(tree);

@@ -3,6 +3,7 @@ package io.quorate.replica.state;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.ServerState;
+import io.quorate.replica.Effect;
 import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.Settings;
 import io.quorate.zab.timer.Timeout;
@@ -21,6 +22,11 @@ public final class LeaderTimeout {
     /// Measured with flushes of 100 ms: nine until the new leader serves, and the rest until the old one has rejoined.
     private static final int FLUSHES_PER_CHANGE = 24;
 
+    /// An idle session of 30 s can be held for 10 s. A disturbance of 5 s and TCP's back-off leave about this much.
+    private static final long SLOW_CHANGE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private static final long ESTIMATE_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
     /// A pause that has ended an epoch, and the duration of a change of leader, count half after this time.
     private static final long HALF_LIFE_NANOS = TimeUnit.MINUTES.toNanos(10);
 
@@ -30,6 +36,7 @@ public final class LeaderTimeout {
     private final Supplier<Settings> settings;
     private final History history;
     private final ReplicaClock clock;
+    private final Outbox outbox;
     private final DiskWatchdog disk;
     private final LongSteps longSteps;
 
@@ -41,7 +48,9 @@ public final class LeaderTimeout {
 
     private final RecentDelay pauses = new RecentDelay(HALF_LIFE_NANOS);
     private final RecentDelay changes = new RecentDelay(HALF_LIFE_NANOS);
-    private boolean reconnectsFail;
+    private boolean isPatient;
+    private boolean rejoinsSlowly;
+    private long estimatedAtNanos = Long.MIN_VALUE;
 
     /// When this server last had an established leader, and in which epoch.
     private long establishedAtNanos = Long.MIN_VALUE;
@@ -57,7 +66,9 @@ public final class LeaderTimeout {
     private @Nullable Object scannedSessions;
     private long minSessionTimeoutNanos;
 
-    public LeaderTimeout(Supplier<Settings> settings, History history, DiskWatchdog disk, ReplicaClock clock) {
+    public LeaderTimeout(
+            Supplier<Settings> settings, History history, DiskWatchdog disk, ReplicaClock clock, Outbox outbox) {
+        this.outbox = outbox;
         this.disk = disk;
         this.settings = settings;
         this.history = history;
@@ -71,6 +82,10 @@ public final class LeaderTimeout {
     public void onEstablished() {
         establishedAtNanos = clock.nowNanos();
         establishedEpoch = history.currentEpoch();
+        if (estimatedAtNanos <= clock.nowNanos() - ESTIMATE_INTERVAL_NANOS) {
+            estimatedAtNanos = clock.nowNanos();
+            estimateRejoin();
+        }
     }
 
     public LongSteps longSteps() {
@@ -89,7 +104,7 @@ public final class LeaderTimeout {
 
     /// How long clients would wait for a new leader. A long step comes on top of the usual delays.
     private long costNanos() {
-        return reconnectsFail
+        return isPatient
                 ? syncLimitNanos()
                 : Math.max(changeNanos(), configuredNanos() / MARGIN) + longSteps.maxNanos();
     }
@@ -98,9 +113,19 @@ public final class LeaderTimeout {
         return Math.max(changes.nanosAt(clock.nowNanos()), FLUSHES_PER_CHANGE * disk.usualFlushNanos());
     }
 
-    /// Open links work without a valid certificate or ticket, but those to a new leader would not.
-    public void setReconnectsFail(boolean fail) {
-        reconnectsFail = fail;
+    /// The other servers do not see this server's disk, so they are told to wait.
+    private void estimateRejoin() {
+        // The lower bound keeps a disk near the limit from changing the answer each time.
+        boolean isSlow = changeNanos() > (rejoinsSlowly ? SLOW_CHANGE_NANOS / 2 : SLOW_CHANGE_NANOS);
+        if (isSlow != rejoinsSlowly) {
+            rejoinsSlowly = isSlow;
+            outbox.emit(new Effect.RejoinEstimated(isSlow));
+        }
+    }
+
+    /// @param isNeeded whether a change of leader would cost some member its clients
+    public void setPatient(boolean isNeeded) {
+        isPatient = isNeeded;
     }
 
     /// How far silences may raise the timeout. Sessions are not confirmed during a silence, so an election is better

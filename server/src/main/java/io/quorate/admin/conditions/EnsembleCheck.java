@@ -11,6 +11,7 @@ import io.quorate.transport.PeerFailures;
 import io.quorate.transport.quorum.LearnerConnection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ public record EnsembleCheck(
         Supplier<Status> statuses,
         Supplier<List<ServerId>> connectedPeers,
         Supplier<List<PeerFailures.Current>> failures,
+        Supplier<Optional<Sentence>> rejection,
         Supplier<@Nullable Impasse> impasses,
         Supplier<List<LearnerConnection>> observers,
         boolean hasOracle)
@@ -80,6 +82,7 @@ public record EnsembleCheck(
                 .toList();
         return Stream.of(
                         found.stream().map(PeerFailures.Current::description),
+                        rejection.get().stream(),
                         found.stream()
                                 .map(PeerFailures.Current::failure)
                                 .filter(failure -> failure.cause() != PeerFailure.Cause.CONNECTION)

@@ -151,6 +151,12 @@ public final class EffectExecutor {
                 storageCommands.add(command);
             }
 
+            case Effect.RejoinEstimated estimate -> {
+                if (peers != null) {
+                    peers.setRejoinsSlowly(estimate.isSlow());
+                    logger.write(estimate);
+                }
+            }
             case Effect.Report report -> logger.write(report);
         }
     }

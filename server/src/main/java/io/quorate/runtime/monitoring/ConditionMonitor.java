@@ -92,6 +92,7 @@ public final class ConditionMonitor {
                         stats::status,
                         stats.recentEvents()::connectedPeers,
                         stats.recentEvents()::peerFailures,
+                        stats.recentEvents()::lastRejection,
                         stats.recentEvents()::impasse,
                         stats::observers,
                         membership.oracle() != null),

@@ -131,6 +131,12 @@ public final class ReplicaLogger {
                                 + " from zxid {} of server {}; writes that no voter has are lost",
                         last,
                         holder);
+            case Effect.RejoinEstimated(boolean isSlow) ->
+                LOG.info(
+                        isSlow
+                                ? "This server would need seconds to join a new leader, so a silent leader is replaced only"
+                                        + " after syncLimit. Check its disk"
+                                : "This server would join a new leader quickly again");
             case Effect.HoldEnded ended -> onHoldEnded(ended);
             case Effect.RequestCompleted completed -> audit().write(completed);
             case Effect.EphemeralsDeleted deleted -> audit().write(deleted);

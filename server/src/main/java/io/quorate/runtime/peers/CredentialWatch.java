@@ -6,6 +6,8 @@ import io.quorate.transport.tls.Certificates;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -23,10 +25,13 @@ final class CredentialWatch {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final Duration INTERVAL_AFTER_FAILURE = Duration.ofSeconds(10);
 
-    /// The other servers learn the result only with the next ping.
+    /// Covers the time until the next check, and clocks that differ.
     private static final Duration EXPIRY_MARGIN = Duration.ofSeconds(10);
 
-    private static final Duration TICKET_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    /// Each check is a request to the OCSP responder.
+    private static final Duration REVOCATION_INTERVAL = Duration.ofSeconds(10);
 
     private final PeerSecurity security;
     private final Supplier<List<String>> hosts;
@@ -34,7 +39,9 @@ final class CredentialWatch {
     private final Thread thread =
             Thread.ofPlatform().daemon().name("credentials").unstarted(this::run);
     private @Nullable FutureTask<Boolean> fetch;
+    private @Nullable FutureTask<Optional<String>> handshake;
     private @Nullable Object triedVersion;
+    private long triedAtNanos;
     private @Nullable String trustProblem;
 
     /// Otherwise the peers have other trust stores, and this server cannot tell what they accept.
@@ -84,7 +91,7 @@ final class CredentialWatch {
         return security.encryption().dialsPlain() ? null : security.encryption().certificates();
     }
 
-    private @Nullable String certificateProblem() {
+    private @Nullable String certificateProblem() throws InterruptedException {
         Certificates certificates = certificates();
         if (certificates == null) {
             return null;
@@ -92,13 +99,29 @@ final class CredentialWatch {
         Instant soon = Instant.now().plus(EXPIRY_MARGIN);
         if (certificates.expiries(soon).stream()
                 .anyMatch(expiry -> !expiry.trusted() && expiry.end().isBefore(soon))) {
-            return "its certificate has expired";
+            return "its certificate has expired, or is about to";
         }
         // The next connection would load renewed files too.
         var unused = certificates.refresh();
-        if (trustProblem != null ? hasTrustedItself : !certificates.version().equals(triedVersion)) {
+        boolean isDue = !certificates.version().equals(triedVersion)
+                || (trustProblem != null && hasTrustedItself)
+                || (certificates.checksRevocation()
+                        && System.nanoTime() - triedAtNanos > REVOCATION_INTERVAL.toNanos());
+        if (isDue) {
             triedVersion = certificates.version();
-            trustProblem = certificates.trustProblem();
+            triedAtNanos = System.nanoTime();
+            if (handshake == null || handshake.isDone()) {
+                handshake = inBackground(() -> Optional.ofNullable(certificates.trustProblem()));
+            }
+            try {
+                trustProblem =
+                        handshake.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).orElse(null);
+            } catch (ExecutionException e) {
+                trustProblem = PeerFailure.of(e).detail();
+            } catch (TimeoutException e) {
+                trustProblem = "the check does not end in time";
+                triedVersion = null;
+            }
             hasTrustedItself |= trustProblem == null;
         }
         return hasTrustedItself && trustProblem != null
@@ -110,23 +133,28 @@ final class CredentialWatch {
         if (!security.sasl().needsTickets()) {
             return null;
         }
-        // Java waits for a silent KDC for minutes.
         if (fetch == null || fetch.isDone()) {
-            fetch = new FutureTask<>(() -> {
+            fetch = inBackground(() -> {
                 for (String host : hosts.get()) {
                     security.sasl().fetchTicket(host);
                 }
                 return true;
             });
-            Thread.ofPlatform().daemon().name("tickets").start(fetch);
         }
         try {
-            fetch.get(TICKET_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            fetch.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             return null;
         } catch (ExecutionException e) {
             return "it gets no Kerberos ticket (" + PeerFailure.of(e).detail() + ")";
         } catch (TimeoutException e) {
             return "it gets no Kerberos ticket in time, as the KDC or DNS does not answer";
         }
+    }
+
+    /// Java waits for a silent KDC or OCSP responder for a long time.
+    private static <T> FutureTask<T> inBackground(Callable<T> check) {
+        var task = new FutureTask<>(check);
+        Thread.ofPlatform().daemon().name("credential-check").start(task);
+        return task;
     }
 }

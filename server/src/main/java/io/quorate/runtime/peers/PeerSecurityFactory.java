@@ -33,7 +33,7 @@ public final class PeerSecurityFactory {
         if (tls == null) {
             return Encryption.NONE;
         }
-        Encryption encryption = Encryption.required(Certificates.of(tls.settings()));
+        Encryption encryption = Encryption.required(Certificates.ofPeers(tls.settings()));
         return tls.unified() ? encryption.orPlain(!tls.encrypted()) : encryption;
     }
 

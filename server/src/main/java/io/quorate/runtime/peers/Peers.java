@@ -128,7 +128,7 @@ public final class Peers {
                 inbox,
                 zxid -> new BoundedTreeReceiver(zxid, forms, appliedTree.get(), capacityBytes(inEffect.get())));
         credentials = new CredentialWatch(security, this::hostsOfConnectedVoters, election::setLacksCredentials);
-        recentEvents.showFailuresOf(election.failures(), quorumFailures);
+        recentEvents.showFailuresOf(election.failures(), quorumFailures, quorum.refusals());
     }
 
     private List<String> hostsOfConnectedVoters() {
@@ -142,6 +142,10 @@ public final class Peers {
     private long capacityBytes(ServerConfig config) {
         GuardSettings guards = ConfiguredGuards.of(config);
         return configurations.current().isObserver(membership.self()) ? guards.observerCapacityBytes() : Long.MAX_VALUE;
+    }
+
+    public void setRejoinsSlowly(boolean isSlow) {
+        election.setRejoinsSlowly(isSlow);
     }
 
     public Encryption encryption() {

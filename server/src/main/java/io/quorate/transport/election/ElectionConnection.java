@@ -119,7 +119,7 @@ final class ElectionConnection extends ByteToMessageDecoder {
             Pings pings = from.onInput(channel, true);
             if (pings != null) {
                 pings.onFrame(flags);
-                port.reviewCredentials();
+                port.reviewPatience();
             }
         } else {
             postNotification(

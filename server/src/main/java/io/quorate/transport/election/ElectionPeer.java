@@ -223,8 +223,14 @@ final class ElectionPeer {
         }
     }
 
-    boolean lacksCredentials() {
-        return isConfigured() && pings != null && pings.peerLacksCredentials();
+    void announcePatience() {
+        if (pings != null) {
+            pings.announcePatience();
+        }
+    }
+
+    boolean needsPatience() {
+        return isConfigured() && pings != null && pings.peerNeedsPatience();
     }
 
     private void onUnanswered() {

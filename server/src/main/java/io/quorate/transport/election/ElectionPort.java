@@ -67,8 +67,9 @@ public final class ElectionPort implements AutoCloseable {
     private final LimitedLog warnings = LimitedLog.ofWarnings(LOG);
     private final PeerFailures failures = PeerFailures.ofElectionPort();
     private int awaitingHello;
-    private boolean reconnectsWouldFail;
+    private boolean isPatient;
     private volatile boolean lacksCredentials;
+    private volatile boolean rejoinsSlowly;
     private volatile List<PeerListener> listeners = List.of();
     private volatile List<String> advertised = List.of();
     private volatile boolean closed;
@@ -162,7 +163,13 @@ public final class ElectionPort implements AutoCloseable {
     /// Whether this server lacks a certificate or a ticket for new connections. Its pings tell the other servers.
     public void setLacksCredentials(boolean lacks) {
         lacksCredentials = lacks;
-        EventLoops.execute(loop, this::reviewCredentials);
+        EventLoops.execute(loop, this::announcePatience);
+    }
+
+    /// Whether this server would join a new leader too late for its clients. Its pings tell the other servers.
+    public void setRejoinsSlowly(boolean isSlow) {
+        rejoinsSlowly = isSlow;
+        EventLoops.execute(loop, this::announcePatience);
     }
 
     // ---- on the event loop
@@ -171,7 +178,7 @@ public final class ElectionPort implements AutoCloseable {
         List.copyOf(peers.values()).forEach(ElectionPeer::onTick);
         members.values().forEach(ElectionPort::lookUp);
         failures.review();
-        reviewCredentials();
+        reviewPatience();
     }
 
     /// Keeps the last addresses current, also of the servers that this one has never had to dial.
@@ -181,11 +188,16 @@ public final class ElectionPort implements AutoCloseable {
         }
     }
 
-    void reviewCredentials() {
-        boolean wouldFail = lacksCredentials || peers.values().stream().anyMatch(ElectionPeer::lacksCredentials);
-        if (wouldFail != reconnectsWouldFail) {
-            reconnectsWouldFail = wouldFail;
-            inbox.post(new Event.ReconnectsChecked(wouldFail));
+    private void announcePatience() {
+        List.copyOf(peers.values()).forEach(ElectionPeer::announcePatience);
+        reviewPatience();
+    }
+
+    void reviewPatience() {
+        boolean isNeeded = needsPatience() || peers.values().stream().anyMatch(ElectionPeer::needsPatience);
+        if (isNeeded != isPatient) {
+            isPatient = isNeeded;
+            inbox.post(new Event.PatienceChanged(isNeeded));
         }
     }
 
@@ -337,8 +349,8 @@ public final class ElectionPort implements AutoCloseable {
         return ElectionCodec.writeHello(new ElectionCodec.Hello(settings.self(), advertised));
     }
 
-    boolean lacksCredentials() {
-        return lacksCredentials;
+    boolean needsPatience() {
+        return lacksCredentials || rejoinsSlowly;
     }
 
     boolean isClosed() {

@@ -14,7 +14,7 @@ final class Pings {
     static final int FRAME_BYTES = 1;
 
     private static final int WANTS_REPLY = 1;
-    private static final int LACKS_CREDENTIALS = 2;
+    private static final int NEEDS_PATIENCE = 2;
 
     private static final long MIN_PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(750);
     private static final long MAX_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -24,7 +24,7 @@ final class Pings {
     private final Runnable onUnanswered;
 
     private boolean isSupported;
-    private boolean peerLacksCredentials;
+    private boolean peerNeedsPatience;
     private boolean awaitsInput;
     private long askedAtNanos;
     private long roundTripNanos;
@@ -49,14 +49,20 @@ final class Pings {
     }
 
     void onFrame(int flags) {
-        peerLacksCredentials = (flags & LACKS_CREDENTIALS) != 0;
+        peerNeedsPatience = (flags & NEEDS_PATIENCE) != 0;
         if ((flags & WANTS_REPLY) != 0) {
             write(0);
         }
     }
 
-    boolean peerLacksCredentials() {
-        return peerLacksCredentials;
+    boolean peerNeedsPatience() {
+        return peerNeedsPatience;
+    }
+
+    void announcePatience() {
+        if (isSupported) {
+            write(0);
+        }
     }
 
     /// Keeps the connection in the tables of firewalls.
@@ -96,7 +102,7 @@ final class Pings {
         if (channel.isWritable()) {
             var unused = channel.writeAndFlush(Unpooled.buffer(Integer.BYTES + FRAME_BYTES)
                     .writeInt(FRAME_BYTES)
-                    .writeByte(flags | (port.lacksCredentials() ? LACKS_CREDENTIALS : 0)));
+                    .writeByte(flags | (port.needsPatience() ? NEEDS_PATIENCE : 0)));
         }
     }
 

@@ -310,7 +310,7 @@ public final class QuorumPort implements AutoCloseable {
         return inbox;
     }
 
-    PeerFailures refusals() {
+    public PeerFailures refusals() {
         return refusals;
     }
 

@@ -34,6 +34,7 @@ public final class Certificates {
     }
 
     private final TlsSettings settings;
+    private final boolean dials;
     private volatile TlsContexts current;
 
     // Guarded by this.
@@ -46,7 +47,8 @@ public final class Certificates {
     private @Nullable TlsContexts lastLoaded;
     private @Nullable String lastWarning;
 
-    private Certificates(TlsSettings settings) throws UnusableKeysException {
+    private Certificates(TlsSettings settings, boolean dials) throws UnusableKeysException {
+        this.dials = dials;
         this.settings = settings;
         lastRead = read(settings);
         current = new TlsContexts(settings, lastRead);
@@ -59,7 +61,17 @@ public final class Certificates {
 
     /// @throws UnusableKeysException if the files cannot be read, or a trial handshake with them fails
     public static Certificates of(TlsSettings settings) throws UnusableKeysException {
-        return new Certificates(settings);
+        return new Certificates(settings, false);
+    }
+
+    /// For the connections between servers, on which this server is a TLS client too.
+    public static Certificates ofPeers(TlsSettings settings) throws UnusableKeysException {
+        return new Certificates(settings, true);
+    }
+
+    /// Whether a handshake needs an OCSP responder or a server with CRLs.
+    public boolean checksRevocation() {
+        return settings.revocation().isChecked();
     }
 
     /// For a connection that was accepted without Netty. Does not check whether the files have changed.
@@ -167,10 +179,9 @@ public final class Certificates {
 
     /// Runs at each check, so a certificate that is not valid yet is adopted once it becomes valid.
     private void adoptIfValid(TlsContexts renewed) {
-        Instant now = Instant.now();
-        String validityProblem = renewed.validityProblem(now);
-        if (validityProblem != null && current.validityProblem(now) == null) {
-            warn(validityProblem);
+        String problem = problemOf(renewed);
+        if (problem != null && problemOf(current) == null) {
+            warn(problem);
             return;
         }
         String changed = renewed.contents().values().stream()
@@ -180,6 +191,11 @@ public final class Certificates {
         current = renewed;
         lastWarning = null;
         LOG.info("Reloaded {}; new connections use it", changed);
+    }
+
+    private @Nullable String problemOf(TlsContexts contexts) {
+        String problem = contexts.validityProblem(Instant.now());
+        return problem == null && dials ? contexts.clientUsageProblem() : problem;
     }
 
     private void warn(String reason) {

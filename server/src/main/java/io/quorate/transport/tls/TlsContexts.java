@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The TLS contexts for one version of the stores. Each key has passed a trial handshake.
 final class TlsContexts {
+    /// The extended key usages `clientAuth` and `any`.
+    private static final Set<String> CLIENT_USAGES = Set.of("1.3.6.1.5.5.7.3.2", "2.5.29.37.0");
+
     private final TlsSettings settings;
     private final Map<KeyFile, StoreContent> contents;
     private final SslContext accepting;
@@ -91,6 +94,23 @@ final class TlsContexts {
             }
         }
         return null;
+    }
+
+    /// Describes a certificate that peers demand but cannot accept, such as the server-only ones of public CAs.
+    @Nullable
+    String clientUsageProblem() {
+        KeyFile file = settings.connecting().keys();
+        try {
+            List<String> usages =
+                    Objects.requireNonNull(presented.get(file)).getFirst().getExtendedKeyUsage();
+            return clientAuth() == ClientAuth.NONE
+                            || usages == null
+                            || usages.stream().anyMatch(CLIENT_USAGES::contains)
+                    ? null
+                    : "The certificate in the key store " + file + " lacks the extended key usage clientAuth.";
+        } catch (CertificateException e) {
+            return "The certificate in the key store " + file + " is malformed: " + e.getMessage() + ".";
+        }
     }
 
     List<Expiry> expiries(Instant now) {

@@ -10,6 +10,7 @@ import io.quorate.replica.Rejoining;
 import io.quorate.replica.Status;
 import io.quorate.zab.quorum.ConfigLines;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -46,9 +47,16 @@ final class EnsembleCheckTest {
                 inSync,
                 Rejoining.NONE,
                 any.memory());
-        return sentences(
-                new EnsembleCheck(new ServerId(1), () -> status, () -> connected, List::of, () -> null, List::of, false)
-                        .evaluate());
+        return sentences(new EnsembleCheck(
+                        new ServerId(1),
+                        () -> status,
+                        () -> connected,
+                        List::of,
+                        Optional::empty,
+                        () -> null,
+                        List::of,
+                        false)
+                .evaluate());
     }
 
     static List<String> sentences(List<Condition> conditions) {
@@ -65,6 +73,7 @@ final class EnsembleCheckTest {
                                 () -> FixedServerStats.STANDALONE,
                                 List::of,
                                 List::of,
+                                Optional::empty,
                                 () -> null,
                                 List::of,
                                 false)

@@ -111,14 +111,19 @@ final class PingsTest {
         Eventually.holds("server 1 has answered", () -> failures.current().isEmpty());
     }
 
-    @Test
-    void bothServersLearnThatOneCouldNotReconnect() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void bothServersLearnThatOneNeedsPatience(boolean isSlow) throws Exception {
         for (boolean lacks : List.of(true, false)) {
-            one.port.setLacksCredentials(lacks);
+            if (isSlow) {
+                one.port.setRejoinsSlowly(lacks);
+            } else {
+                one.port.setLacksCredentials(lacks);
+            }
             two.vote(one, 7);
 
             for (Side side : List.of(one, two)) {
-                assertThat(side.inbox.nextOf(Event.ReconnectsChecked.class).wouldFail())
+                assertThat(side.inbox.nextOf(Event.PatienceChanged.class).isNeeded())
                         .isEqualTo(lacks);
             }
         }

@@ -18,6 +18,8 @@ enum Weakness {
     FIREWALL,
     PACKET_LOSS,
     SLOW_FLUSHES,
+    /// Only the leader's flushes are slow, so the followers cannot see it at their own disks.
+    SLOW_LEADER,
     LITTLE_CPU,
     TLS,
     /// The servers use Kerberos, and the KDC does not reply.
@@ -48,7 +50,8 @@ enum Weakness {
         return switch (this) {
             case NO_DNS, SLOW_DNS -> JVM_NAME_CACHE;
             case FIREWALL -> FIREWALL_TIMEOUT;
-            case PACKET_LOSS, SLOW_FLUSHES, LITTLE_CPU, TLS, NO_KDC, VOTER_DOWN, LARGE_TREE -> Duration.ZERO;
+            case PACKET_LOSS, SLOW_FLUSHES, SLOW_LEADER, LITTLE_CPU, TLS, NO_KDC, VOTER_DOWN, LARGE_TREE ->
+                Duration.ZERO;
         };
     }
 
@@ -56,7 +59,7 @@ enum Weakness {
     void prepare(Site site, LargeTree tree) throws Exception {
         switch (this) {
             case FIREWALL -> site.network.firewall().forgetConnectionsAfter(FIREWALL_TIMEOUT);
-            case SLOW_FLUSHES -> site.ensemble.members().forEach(HangingDisk::new);
+            case SLOW_FLUSHES, SLOW_LEADER -> site.ensemble.members().forEach(HangingDisk::new);
             case TLS -> {
                 QuorumTls.configureWithHosts(site.ensemble, Network::address);
                 for (Member member : site.ensemble.members()) {
@@ -84,6 +87,7 @@ enum Weakness {
                     member.disk().slowDown(FLUSH_MILLIS);
                 }
             }
+            case SLOW_LEADER -> site.ensemble.leader().disk().slowDown(3 * FLUSH_MILLIS);
             case LITTLE_CPU -> site.ensemble.members().forEach(member -> site.pauses.throttle(member.process()));
             case NO_KDC -> site.network.firewall().dropToService(Network.KDC);
             case VOTER_DOWN -> {

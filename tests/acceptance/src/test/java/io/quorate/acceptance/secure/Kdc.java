@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 
 /// An MIT Kerberos KDC from Debian's packages, with its own realm.
 public record Kdc(Path directory, Process process) implements AutoCloseable {
@@ -81,10 +82,21 @@ public record Kdc(Path directory, Process process) implements AutoCloseable {
     ///
     /// @param name without the realm
     Path keyOf(String name) {
-        Path keys = directory.resolve(name.replace('/', '-') + ".keytab");
+        Path keys = keytabOf(name);
         run(directory, "/usr/sbin/kadmin.local", "addprinc", "-randkey", name);
         run(directory, "/usr/sbin/kadmin.local", "ktadd", "-k", keys.toString(), name);
         return keys;
+    }
+
+    /// Gives a principal a new key, and replaces its file by one without the old key.
+    void rotateKeyOf(String name) throws IOException {
+        Path keys = directory.resolve("rotated.keytab");
+        run(directory, "/usr/sbin/kadmin.local", "ktadd", "-k", keys.toString(), name);
+        Files.move(keys, keytabOf(name), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private Path keytabOf(String name) {
+        return directory.resolve(name.replace('/', '-') + ".keytab");
     }
 
     /// Creates a principal, and returns a JAAS section for it.

@@ -45,7 +45,10 @@ record NamedPeers(Testbed testbed, Ensemble ensemble, Path hosts) {
     ///
     /// @return the JVM options for the login
     String useKerberos() throws IOException {
-        Kdc kdc = testbed.closing(Kdc.start(testbed.directory().resolve("kdc")));
+        return useKerberos(testbed.closing(Kdc.start(testbed.directory().resolve("kdc"))));
+    }
+
+    String useKerberos(Kdc kdc) throws IOException {
         String section = kdc.section("QuorumServer", "zkquorum/" + CANONICAL);
         Path jaas = Files.writeString(
                 testbed.directory().resolve("jaas.conf"), section + section.replace("QuorumServer", "QuorumLearner"));

@@ -3,7 +3,6 @@ package io.quorate.acceptance.secure;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.admin.conditions.ConditionJson;
@@ -15,8 +14,6 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -99,6 +96,10 @@ final class PeerFailureCausesTest extends OnTestbed {
         assertThat(NamedPeers.warnings(peers.ensemble().member(3 - id), "Mismatched response"))
                 .as("one warning for each port")
                 .hasSizeBetween(1, 2);
+        Eventually.passes(
+                "the rejecting server names the cause too",
+                () -> assertThat(peers.ensemble().member(3 - id).ask(ConditionJson.WORD))
+                        .contains("not_serving", "Mismatched response"));
     }
 
     @ParameterizedTest
@@ -126,38 +127,6 @@ final class PeerFailureCausesTest extends OnTestbed {
         member.start();
 
         assertNamed(peers, member, "The name of server 1 does not resolve", "The connection with server 3 fails");
-    }
-
-    @Test
-    void withExpiredCertificatesAShortPauseCausesNoElection() throws Exception {
-        Ensemble ensemble = testbed.ensemble(3, QUORATE, Map.of()).asProcesses();
-        var authority = new Authority("authority");
-        for (Member member : ensemble.members()) {
-            NamedPeers.useTls(member, authority.issue("CN=server"), authority);
-        }
-        Member leader = ensemble.start().leader();
-        // Replaced after the start, which may be slow.
-        Instant end = Instant.now().plusSeconds(20);
-        for (Member member : ensemble.members()) {
-            Authority.write(
-                    authority.issue("CN=server", builder -> builder.notAfter(end)), NamedPeers.keyStore(member));
-            // A connection makes the server read the file.
-            new Socket(InetAddress.getLoopbackAddress(), member.electionPort()).close();
-        }
-        Eventually.holds("the certificates have expired", () -> Instant.now().isAfter(end));
-        List<Member> followers = ensemble.followers();
-        Eventually.Condition follow = () -> followers.stream().allMatch(member -> member.is(Mode.FOLLOWER));
-
-        leader.freeze();
-        Eventually.stays("the followers wait", Duration.ofMillis(1_500), follow);
-        leader.thaw();
-
-        Eventually.stays(
-                "the roles stay",
-                RETRIES,
-                () -> leader.is(Mode.LEADER) && ensemble.followers().equals(followers));
-        assertThat(NamedPeers.warnings(leader, "could not connect to a new leader"))
-                .hasSize(1);
     }
 
     @Test

@@ -77,6 +77,10 @@ install_solr() {
   have micromamba && as_root "$(command -v micromamba)" create -q -y -p /opt/conda-solr -c conda-forge --no-deps apache-solr=9.8.1 >/dev/null
 }
 
+install_s3_tools() {
+  { have rclone || install_from_conda rclone rclone; } && { have weed || install_from_conda seaweedfs weed; }
+}
+
 # For the chart's tests.
 install_helm() (
   ! have micromamba || { install_from_conda kubernetes-helm helm; exit; }
@@ -108,6 +112,7 @@ need_tools() {
   have actionlint || ! have micromamba || install_from_conda actionlint actionlint || say "actionlint could not be installed."
   [ "${1:-}" != long ] || have gradle || install_gradle || say "Gradle could not be installed: its test is skipped."
   [ "${1:-}" != long ] || install_windows_java || say "Windows' Java could not be installed: its test is skipped."
+  [ "${1:-}" != long ] || install_s3_tools || say "rclone or SeaweedFS could not be installed: their test is skipped."
   [ "${1:-}" != long ] || install_solr || say "Solr could not be installed: its tests are skipped."
   # The long check also compiles with them.
   [ "${1:-}" != long ] || kind=jdk

@@ -80,5 +80,7 @@ backup:
   # An existing PersistentVolumeClaim. Without one, there are no backups.
   claim: ""
   schedule: "17 * * * *"
+  # For how long each moment stays restorable, such as 30d. By default, no backup is deleted.
+  keep: ""
   # Suspends the schedule, and starts a pod with the volume, in which you verify, restore or delete backups.
   maintenance: false

@@ -25,12 +25,18 @@
       <outputDirectory>bin</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
+    <file>
+      <source>src/main/bin/installation.sh</source>
+      <outputDirectory>bin</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
   </files>
   <fileSets>
     <fileSet>
       <directory>src/main/bin</directory>
       <outputDirectory>bin</outputDirectory>
       <excludes>
+        <exclude>installation.sh</exclude>
         <exclude>java.sh</exclude>
         <exclude>server.sh</exclude>
       </excludes>

@@ -40,7 +40,9 @@ spec:
         metadata:
           {{- include "quorate.fields" (list 10 $metadata) }}
         spec:
-          {{- include "quorate.backupPod" (list $v (list "/opt/quorate/bin/quorate" "backup" (print "/backup/" $v.name) "--config" "/conf/zoo.cfg")) | nindent 10 }}
+          {{- $command := list "/opt/quorate/bin/quorate" "backup" (print "/backup/" $v.name) "--config" "/conf/zoo.cfg" }}
+          {{- with $v.backup.keep }}{{ $command = concat $command (list "--keep" .) }}{{ end }}
+          {{- include "quorate.backupPod" (list $v $command) | nindent 10 }}
 {{- if $v.backup.maintenance }}
 ---
 apiVersion: v1

@@ -116,11 +116,19 @@ function health(server) {
   return html`<span class="good">${t('up to date')}</span>`;
 }
 
+/// A wildcard says where a server listens, but not how to reach it.
+function clientAddress(server) {
+  const host = server.host.includes(':') && !server.host.startsWith('[') ? `[${server.host}]` : server.host;
+  return (server.client_address || server.secure_client_address || host).replace(/^(0\.0\.0\.0|\[[0:]+\])(?=:)/, host);
+}
+
+const isRemoved = () => state().servers.length > 0 && !state().servers.some((server) => server.id === state().self);
+
 const columns = (draw) => [
   { title: t('server'), cell: (server) => server.id },
   { title: t('role'), type: 'role', cell: (server) => html`${role(server)} ${leaderButton(server, draw)}` },
   { title: t('state'), cell: health },
-  { title: t('client address'), cell: (server) => html`<code>${server.client_address || server.secure_client_address || server.host}</code>` },
+  { title: t('client address'), cell: (server) => html`<code>${clientAddress(server)}</code>` },
   { title: t('last txn'), cell: (server) => html`<code>${server.zxid ?? ''}</code>` },
   { title: t('connections'), type: 'number', cell: (server) => (server.zxid ? server.connections : null) ?? '' },
 ];
@@ -136,6 +144,8 @@ export const servers = (draw) => html`
           · ${t('epoch')} ${state().epoch} · ${t('last txn')} <code>${state().zxid}</code>
           · ${t('this server runs for {time}', { time: duration(state().uptime_millis) })}
         </p>` : ''}
+      ${isRemoved() ? html`
+        <p class="slow removed">${t('Server {server} is no member: it was removed, or is not added yet.', { server: state().self })}</p>` : ''}
       ${state().servers.length ? table(columns(draw), state().servers, (server) => server.id, { label: t('Servers'), type }) : ''}
     </div>
   </section>`;

@@ -32,7 +32,8 @@ final class CommandArchitectureTest {
         "io.quorate.recover..",
         "io.quorate.shell..",
         "io.quorate.toolkit..",
-        "io.quorate.top.."
+        "io.quorate.top..",
+        "io.quorate.undelete.."
     };
 
     private static final String[] LIBRARIES = {

@@ -77,6 +77,7 @@ export const CHINESE = {
   'this server': '本服务器',
   'Its line in the configuration names no client port.': '配置中没有它的客户端端口。',
   'Followers are connected to their leader': 'follower 与 leader 相连',
+  'Server {server} is no member: it was removed, or is not added yet.': '服务器 {server} 不是集群成员：已被移除，或尚未加入。',
   'One server alone, without an ensemble': '单机运行，没有集群',
   '{count} servers': '{count} 台服务器',
   'this server runs for {time}': '本服务器已运行 {time}',

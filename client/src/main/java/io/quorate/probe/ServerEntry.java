@@ -59,6 +59,19 @@ public record ServerEntry(long id, String host, int quorumPort, int electionPort
         return host.equals("localhost") || host.startsWith("127.") || host.equals("[::1]");
     }
 
+    /// A server's own line may have a wildcard. The other servers' lines then have its host.
+    public ServerEntry withHostFrom(List<ServerEntry> known) {
+        return known.stream()
+                .filter(other -> hasWildcard() && other.id == id && !other.hasWildcard())
+                .findFirst()
+                .map(other -> new ServerEntry(id, other.host, quorumPort, electionPort, observer, client))
+                .orElse(this);
+    }
+
+    private boolean hasWildcard() {
+        return host.matches("0\\.0\\.0\\.0|\\[[0:]+]");
+    }
+
     /// The right-hand side of the line.
     public String specification() {
         return host + ":" + quorumPort + ":" + electionPort + ":" + (observer ? "observer" : "participant")

@@ -1,10 +1,12 @@
 package io.quorate.replica;
 
 import io.quorate.model.ErrorCode;
+import io.quorate.model.Identity;
 import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.client.AdminCall;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.peer.ElectionNotification;
@@ -157,6 +159,9 @@ public sealed interface Effect {
 
     /// @param isSlow whether this server would join a new leader too late for its held clients
     record RejoinEstimated(boolean isSlow) implements Report {}
+
+    /// The super user has sent a command. {@link Event.AdminCallAnswered} has its reply.
+    record AdminCalled(AdminCall call, List<Identity> caller, String address) implements Report {}
 
     record StateChanged(ServerState state, String detail) implements Report {}
 

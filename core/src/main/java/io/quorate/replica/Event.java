@@ -3,6 +3,7 @@ package io.quorate.replica;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.client.AdminCall;
 import io.quorate.protocol.client.ConnectRequest;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.ElectionNotification;
@@ -160,6 +161,9 @@ public sealed interface Event {
 
     /// An operator has downloaded a snapshot, which counts as a backup.
     record BackupTaken() implements ForEveryRole {}
+
+    /// @param reply a JSON object
+    record AdminCallAnswered(AdminCall call, String reply) implements ForEveryRole {}
 
     /// @param isNeeded whether a member could not connect to a new leader, or would join it too slowly
     record PatienceChanged(boolean isNeeded) implements ForEveryRole {}

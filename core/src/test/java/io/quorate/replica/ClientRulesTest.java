@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.auth.AuthSettings;
+import io.quorate.auth.CertificateScheme;
 import io.quorate.auth.DigestScheme;
 import io.quorate.auth.IpScheme;
 import io.quorate.auth.Schemes;
@@ -12,6 +13,7 @@ import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.ZnodePath;
+import io.quorate.protocol.client.AdminCall;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Requests;
 import io.quorate.replica.fairness.ClientRule;
@@ -32,7 +34,8 @@ final class ClientRulesTest {
     @BeforeEach
     void start() {
         var digests = new DigestScheme("SHA1", "super:gG7s8t3oDEtIqF6DM9LlI/R+9Ss=");
-        ensemble.auth = new AuthSettings(false, new Schemes(List.of(new IpScheme(), digests)), Set.of(), false);
+        ensemble.auth = new AuthSettings(
+                false, new Schemes(List.of(new IpScheme(), new CertificateScheme(""), digests)), Set.of(), false);
         ensemble.startServing();
         ensemble.connect(operator, 1);
         assertThat(ensemble.errorOf(operator, Requests.create(ZnodePath.CLIENT_RULES, new byte[0], 0)))
@@ -77,6 +80,21 @@ final class ClientRulesTest {
     }
 
     @Test
+    void anInventedLoginDoesNotLiftTheLimitOfACertificate() {
+        store(new ClientRule(Action.LIMIT, "x509:CN=app", 20, 1, 0));
+        TestClient client = ensemble.client("a");
+        client.subject = "CN=app";
+        ensemble.connect(client, 2);
+        logIn(client, "invented");
+
+        for (int i = 0; i < 25; i++) {
+            client.exists("/");
+        }
+
+        assertThat(pausesMillis).isNotEmpty();
+    }
+
+    @Test
     void sessionsAreClosedOnceAndNotThoseOfALoginAtTheSameAddress() {
         SessionId first = ensemble.connectedClient("a", 2).session;
         ClientRule close = new ClientRule(Action.CLOSE, ADDRESS, 0, 1, 0);
@@ -107,6 +125,24 @@ final class ClientRulesTest {
         TestClient later = ensemble.connectedClient("b", 2);
         logIn(later, "app");
         assertThat(later.isConnected()).isTrue();
+    }
+
+    @Test
+    void anAdminCallStartsOnceAndOnlyForTheSuperUser() {
+        List<AdminCall> started = new ArrayList<>();
+        ensemble.onEffect = (_, effect) -> {
+            if (effect instanceof Effect.AdminCalled called) {
+                started.add(called.call());
+            }
+        };
+        var call = new AdminCall(-1, "client_rule", "action=undo");
+        var poll = new Request.Watchable(OpCode.GET_DATA, call.path(), false);
+
+        assertThat(ensemble.errorOf(ensemble.connectedClient("a", 1), poll)).isEqualTo(ErrorCode.NO_NODE);
+        assertThat(started).isEmpty();
+        ensemble.call(operator, poll);
+        ensemble.call(operator, poll);
+        assertThat(started).containsExactly(call);
     }
 
     /// Under a ZooKeeper leader, none of these writes needs the super user.

@@ -23,6 +23,11 @@ final class TestClient {
     final List<ServerMessage> received = new ArrayList<>();
     SessionId session = SessionId.NONE;
     String address = "127.0.0.1";
+
+    /// Of its TLS certificate.
+    @Nullable
+    String subject;
+
     int expired;
     int connects;
     int timeoutMillis = 1000;
@@ -83,7 +88,8 @@ final class TestClient {
         to.post(new Event.ClientHandshake(
                 connection,
                 new ConnectRequest(0, seen, timeoutMillis, session, session.password(), true, readOnly),
-                address));
+                address,
+                subject));
     }
 
     /// Sends on the connection of `other`, to simulate late requests after the session has moved.

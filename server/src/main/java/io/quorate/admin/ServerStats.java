@@ -59,6 +59,11 @@ public interface ServerStats {
 
     Configured configured();
 
+    /// Whether a client without a login may read `/zookeeper/config`.
+    default boolean areMembersPublic() {
+        return false;
+    }
+
     /// The URL of the HTTP commands, with the address and the port that are bound; empty if there is none.
     default String adminUrl() {
         return "";

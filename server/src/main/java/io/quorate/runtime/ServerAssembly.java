@@ -26,6 +26,7 @@ import io.quorate.runtime.disk.Startup;
 import io.quorate.runtime.disk.StorageThread;
 import io.quorate.runtime.failover.GracefulStop;
 import io.quorate.runtime.failover.RejoinWait;
+import io.quorate.runtime.http.AdminCallRunner;
 import io.quorate.runtime.http.AdminPorts;
 import io.quorate.runtime.http.SnapshotEndpoints;
 import io.quorate.runtime.http.SnapshotRestorer;
@@ -137,6 +138,7 @@ record ServerAssembly(
                 readiness,
                 restorer::onRestored,
                 progress::save,
+                new AdminCallRunner(stats, new RuleStore(stats, audit), inbox::postWithoutBlocking)::start,
                 servers -> startup.cannotRejoin(
                         directory, servers, stats.recentEvents().impasse()));
         EffectExecutor effects = new EffectExecutor(

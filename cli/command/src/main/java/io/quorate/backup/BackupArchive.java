@@ -2,8 +2,13 @@ package io.quorate.backup;
 
 import io.quorate.command.CommandException;
 import io.quorate.command.LocalFiles;
+import io.quorate.command.PointInTime;
+import io.quorate.command.Progress;
+import io.quorate.storage.directory.DataDirectory;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// The backup of one ensemble, in chapters, each with a history without gaps.
 ///
 /// A new chapter begins when the last one is full or damaged, and when the ensemble's history does not continue it.
-record BackupArchive(Path directory) {
+record BackupArchive(Path directory) implements StoredHistory {
     private static final String CHAPTER = "chapter-";
 
     /// The oldest first.
@@ -53,12 +58,76 @@ record BackupArchive(Path directory) {
         return null;
     }
 
-    long highestEpoch() throws IOException {
+    @Override
+    public RestoredState stateAt(PointInTime moment, Progress progress) throws IOException {
+        return RestoredState.of(this, moment, progress);
+    }
+
+    @Override
+    public List<Part> parts() throws IOException {
+        List<Part> parts = new ArrayList<>();
+        for (Chapter chapter : chapters()) {
+            Span span = chapter.index().span();
+            if (span != null) {
+                parts.add(new Part(chapter.snapshot(), chapter.logs(), span.last()));
+            }
+        }
+        return parts;
+    }
+
+    @Override
+    public String name() {
+        return directory.toString();
+    }
+
+    @Override
+    public long highestEpoch() throws IOException {
         long highest = 0;
         for (Chapter chapter : chapters()) {
             highest = Math.max(highest, Chapter.highestEpoch(chapter.files()));
         }
         return highest;
+    }
+
+    /// The chapters before the one that had begun at that time. Its end does not make a chapter old: after a long
+    /// gap, it may have the last state before a loss.
+    List<Chapter> supersededAt(long millis) throws IOException {
+        List<Chapter> chapters = chapters();
+        int count = 0;
+        for (int i = 0; i < chapters.size(); i++) {
+            try {
+                Span span = chapters.get(i).index().span();
+                if (span != null && span.fromMillis() > millis) {
+                    break;
+                }
+                count = span == null ? count : i;
+            } catch (CommandException ignored) {
+                // A damaged chapter supersedes no other.
+            }
+        }
+        return chapters.subList(0, count);
+    }
+
+    /// An interruption leaves no partial chapter.
+    void delete(Chapter chapter) throws IOException {
+        Path doomed = directory.resolve(DataDirectory.UNFINISHED_PREFIX + "deletion");
+        LocalFiles.deleteAll(doomed);
+        Chapter.DISK.rename(chapter.directory(), doomed);
+        Chapter.DISK.syncDirectory(directory);
+        LocalFiles.deleteAll(doomed);
+    }
+
+    /// After a run as root, the job of the directory's owner must be able to continue.
+    void passToOwner() throws IOException {
+        if (System.getProperty("user.name").equals("root")
+                && Files.isDirectory(directory)
+                && !Files.getOwner(directory).getName().equals("root")) {
+            for (Chapter chapter : chapters()) {
+                for (Path file : LocalFiles.withContent(chapter.directory())) {
+                    LocalFiles.passToOwnerOfDirectory(file);
+                }
+            }
+        }
     }
 
     CommandException noBackup() {

@@ -1,36 +1,25 @@
 package io.quorate.backup;
 
-import io.quorate.command.ClientConfiguration;
-import io.quorate.command.ClientOption;
+import io.quorate.admin.Fields;
 import io.quorate.command.CommandException;
-import io.quorate.command.ConfigOption;
 import io.quorate.command.LocalFiles;
 import io.quorate.command.PointInTime;
 import io.quorate.command.Progress;
 import io.quorate.command.ServerLogging;
-import io.quorate.command.ServerOption;
 import io.quorate.command.Subcommand;
-import io.quorate.installation.ConfiguredServer;
+import io.quorate.command.TimeSpan;
+import io.quorate.installation.EnsembleOptions;
 import io.quorate.model.Zxid;
-import io.quorate.probe.RunningServer;
-import io.quorate.probe.ServerEntry;
-import io.quorate.runtime.configuration.ConfigReader;
-import io.quorate.runtime.configuration.InvalidConfigException;
-import io.quorate.runtime.peers.PeerSecurityFactory;
-import io.quorate.sasl.LoginFailure;
 import io.quorate.storage.StorageFailure;
-import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.snapshot.SnapshotFile;
 import io.quorate.storage.snapshot.SnapshotForm;
-import io.quorate.transport.PeerSecurity;
-import io.quorate.transport.tls.UnusableKeysException;
 import io.quorate.tree.Tree;
 import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -44,7 +33,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Copies everything that a running ensemble has committed into a directory: first all znodes, later only what"
                     + " is new. The servers may be Quorate's or Apache's.",
-            "It connects to the leader's quorum port like an observer. 'quorate restore' makes data directories from it."
+            "It connects to the leader's quorum port like an observer, or reads the files of a standalone server."
+                    + " 'quorate restore' makes data directories from it."
         },
         subcommands = VerifyCommand.class)
 public final class BackupCommand extends Subcommand {
@@ -55,16 +45,14 @@ public final class BackupCommand extends Subcommand {
     private @Nullable Path directory;
 
     @Mixin
-    private ConfigOption configuration = new ConfigOption();
-
-    @Mixin
-    private ClientOption client = new ClientOption();
+    private EnsembleOptions ensemble = new EnsembleOptions();
 
     @Option(
-            names = {"--server", "-s"},
-            paramLabel = "HOST:PORT[,...]",
-            description = "Running servers, in place of --config; they must allow the word conf.")
-    private @Nullable String servers;
+            names = "--keep",
+            paramLabel = "TIME",
+            description =
+                    "Delete the chapters that are not needed to restore this period, such as 30d or 12h. The latest state always stays.")
+    private @Nullable String keep;
 
     @Option(names = "--follow", description = "Keep running and copy each change within moments, until Ctrl-C.")
     private boolean follow;
@@ -77,40 +65,64 @@ public final class BackupCommand extends Subcommand {
                             + " (default: 256).")
     private int chapterMib = 256;
 
+    @Option(names = "--json", description = "Print only the result, as one line of JSON.")
+    private boolean json;
+
     @Override
     protected int run() throws IOException, InterruptedException {
         try {
             if (directory == null) {
-                throw new CommandException("Where to? quorate backup DIR --config ZOO_CFG");
+                throw new CommandException("Where to? quorate backup DIR");
+            }
+            if (json && (follow || directory.toString().equals("-"))) {
+                throw new CommandException("--json cannot be combined with --follow or -.", INVALID);
             }
             ServerLogging.turnOff();
             if (directory.toString().equals("-")) {
                 stream();
+            } else if (json) {
+                List<String> warnings = new ArrayList<>();
+                Consumer<String> keeping = warnings::add;
+                Zxid last = write(new BackupArchive(directory), ignored -> {}, keeping.andThen(this::warn));
+                sayJson(new Fields()
+                        .with("directory", directory.toString())
+                        .with("zxid", last)
+                        .with("warnings", warnings));
             } else {
-                say("Complete up to " + write(new BackupArchive(directory), this::say) + " in " + directory + ".");
+                say("Complete up to " + write(new BackupArchive(directory), this::say, this::warn) + " in " + directory
+                        + ".");
             }
             return 0;
+        } catch (AccessDeniedException e) {
+            throw e;
+        } catch (IOException e) {
+            return fail(1, "The backup has failed: " + e.getMessage() + ". Check the free space in " + directory + ".");
         } catch (StorageFailure e) {
             return fail(1, String.valueOf(e.getMessage()));
         }
     }
 
     /// @return the last zxid in the archive
-    private Zxid write(BackupArchive archive, Consumer<String> news) throws IOException, InterruptedException {
+    private Zxid write(BackupArchive archive, Consumer<String> news, Consumer<String> warnings)
+            throws IOException, InterruptedException {
         if (chapterMib < 1) {
             throw new CommandException("--chapter-size is " + chapterMib + ", expected 1 or more.");
         }
-        ClientConfiguration secured = client.read();
-        Path file = configuration.file();
-        ConfiguredServer configured = file == null ? null : ConfiguredServer.read(file, null, null);
-        List<ServerEntry> members = configured == null ? askMembers(secured) : configured.servers();
-        Path log = configured == null ? null : configured.log();
-        BackupWriter.Source source = new BackupWriter.Source(
-                quorumPorts(members),
-                security(secured),
-                log == null ? null : log.resolve(DataDirectory.VERSION_DIRECTORY));
-        try (BackupWriter writer = new BackupWriter(archive, source, (long) chapterMib << 20, news)) {
-            return writer.write(follow);
+        if (keep != null && !keep.matches("[1-9]\\d{0,8}[shd]")) {
+            // 30 or 6m could be meant as days or months.
+            throw new CommandException(
+                    "--keep is '" + keep + "'; expected days or hours, such as 30d or 12h.", INVALID);
+        }
+        var limits =
+                new ArchiveWriter.Limits((long) chapterMib << 20, keep == null ? null : TimeSpan.parse("--keep", keep));
+        try (Progress progress = Progress.onTerminal()) {
+            var report = new BackupReport(progress, news, warnings);
+            BackupSource source = BackupSource.of(ensemble.target(), report);
+            try (var writer = new ArchiveWriter(archive, limits, report)) {
+                return source.copyTo(writer, follow);
+            } finally {
+                archive.passToOwner();
+            }
         }
     }
 
@@ -123,59 +135,18 @@ public final class BackupCommand extends Subcommand {
         try (Progress progress = Progress.onTerminal()) {
             BackupArchive archive = new BackupArchive(temporary);
             // Only the snapshot may be written to standard output.
-            Zxid unused = write(archive, this::warn);
+            Zxid unused = write(archive, this::warn, this::warn);
             Tree tree = RestoredState.of(archive, PointInTime.END, progress).tree();
             Path file = temporary.resolve("snapshot");
             progress.show(() -> "Writing the snapshot");
             SnapshotFile.writeBesideLog(Chapter.DISK, file, tree, SnapshotForm.PLAIN);
             progress.hide();
             Files.copy(file, System.out);
-            System.out.flush();
+            if (System.out.checkError()) {
+                throw new CommandException("The snapshot is incomplete: standard output cannot be written.");
+            }
         } finally {
             LocalFiles.deleteAll(temporary);
         }
-    }
-
-    private static List<InetSocketAddress> quorumPorts(List<ServerEntry> members) {
-        if (members.isEmpty()) {
-            throw new CommandException(
-                    "No servers are known. Name a configuration that lists them (--config ZOO_CFG), or"
-                            + " running servers that allow the word conf (--server HOST:PORT). A standalone server has no quorum"
-                            + " port: copy its data directory.");
-        }
-        return members.stream()
-                .filter(member -> !member.observer())
-                .map(member -> InetSocketAddress.createUnresolved(member.host(), member.quorumPort()))
-                .toList();
-    }
-
-    /// Returns the TLS and SASL settings that the configured servers use between themselves.
-    private PeerSecurity security(ClientConfiguration secured) {
-        Path config = configuration.file() != null ? configuration.file() : secured.file();
-        if (config == null) {
-            return PeerSecurity.NONE;
-        }
-        try {
-            return PeerSecurityFactory.of(
-                    ConfigReader.peerTls(config), ConfigReader.peerSasl(config), Set::of, this::say);
-        } catch (InvalidConfigException | UnusableKeysException | LoginFailure e) {
-            throw new CommandException(String.valueOf(e.getMessage()));
-        }
-    }
-
-    private List<ServerEntry> askMembers(ClientConfiguration secured) throws InterruptedException {
-        if (servers == null) {
-            return List.of();
-        }
-        List<RunningServer> asked = RunningServer.ask(ServerOption.parse(servers), secured.probe());
-        for (RunningServer server : asked) {
-            if (!server.members().isEmpty()) {
-                return server.members();
-            }
-        }
-        if (!RunningServer.refusals(asked).isEmpty()) {
-            throw new CommandException(String.join("\n", RunningServer.refusals(asked)));
-        }
-        return List.of();
     }
 }

@@ -14,17 +14,21 @@ import io.quorate.transport.quorum.QuorumSettings;
 import io.quorate.tree.TreeBuilder;
 import io.quorate.tree.TtlForms;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryType;
+import java.lang.management.MemoryUsage;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Writes the history of an ensemble into an archive, with a new {@link BackupObserver} for each connection, and
 /// decides when a chapter begins.
-final class BackupWriter implements AutoCloseable {
+final class BackupWriter {
     /// Where the history comes from.
     ///
     /// @param leaders the quorum ports of all members
@@ -45,12 +49,11 @@ final class BackupWriter implements AutoCloseable {
     /// Reads records of any `jute.maxbuffer`, and accepts no connections.
     private static final QuorumSettings QUORUM = new QuorumSettings(LogReader.TOOL_MAX_RECORD_BYTES, 1 << 20, 1, 100);
 
-    private final BackupArchive archive;
+    private final ArchiveWriter archive;
     private final Source source;
-    private final long chapterBytes;
-    private final Consumer<String> report;
-    private final Progress progress = Progress.onTerminal();
-    private ChapterWriter chapter;
+    private final BackupReport report;
+    private final Progress progress;
+    private volatile boolean receivesSnapshot;
     private boolean follow;
     private String lastReport = "";
 
@@ -62,24 +65,11 @@ final class BackupWriter implements AutoCloseable {
     private final AtomicLong receivedTxns = new AtomicLong();
     private volatile long receivedUpToMillis;
 
-    /// @param chapterBytes how many bytes of txns a chapter has before the next one begins
-    /// @param report receives messages for the user
-    BackupWriter(BackupArchive archive, Source source, long chapterBytes, Consumer<String> report) throws IOException {
+    BackupWriter(ArchiveWriter archive, Source source, BackupReport report) {
         this.archive = archive;
         this.source = source;
-        this.chapterBytes = chapterBytes;
         this.report = report;
-        Chapter last = archive.last();
-        progress.show(() -> "Reading " + last.name());
-        try {
-            chapter = ChapterWriter.open(last);
-        } catch (CommandException damage) {
-            chapter = ChapterWriter.open(archive.begin());
-            report(last.name() + " cannot be continued (" + damage.sentence() + "): "
-                    + chapter.chapter().name() + " begins.");
-        } finally {
-            progress.hide();
-        }
+        progress = report.progress();
     }
 
     /// Blocks until all txns up to now are written; with `follow`, for ever.
@@ -88,23 +78,26 @@ final class BackupWriter implements AutoCloseable {
     Zxid write(boolean follow) throws IOException, InterruptedException {
         this.follow = follow;
         while (follow || failures < MAX_FAILURES) {
-            Zxid before = chapter.last();
-            boolean wasEmpty = chapter.isEmpty();
+            Zxid before = archive.chapter().last();
+            boolean wasEmpty = archive.chapter().isEmpty();
             switch (connect()) {
                 case End.Complete() -> {
+                    archive.prune();
                     if (!follow) {
                         return finish();
                     }
-                    continueInNewChapter();
+                    archive.continueInNewChapter();
                 }
                 case End.OnlySnapshot(Zxid zxid) -> findTxnsUpTo(zxid);
                 case End.OtherHistory(String why) -> {
-                    if (wasEmpty && (chapter.isEmpty() || chapter.history().lastTxn() == null)) {
+                    if (wasEmpty
+                            && (archive.chapter().isEmpty()
+                                    || archive.chapter().history().lastTxn() == null)) {
                         // Another snapshot would fail in the same way.
                         throw new CommandException("The leader's txns do not fit its own snapshot: " + why
                                 + ". Compare the servers with 'quorate doctor --server', and restart the leader.");
                     }
-                    beginChapter(why);
+                    archive.beginAfterGap(why);
                 }
                 case End.Lost() -> pauseAfterFailure(before);
                 case End.NoReply() -> pauseAfterFailure(before);
@@ -117,20 +110,34 @@ final class BackupWriter implements AutoCloseable {
 
     /// @param before the end of the chapter before the attempt
     private void pauseAfterFailure(Zxid before) throws InterruptedException {
-        failures = chapter.last().equals(before) ? failures + 1 : 0;
+        // The connection's thread ends the link if it runs out of memory.
+        if (receivesSnapshot && archive.chapter().isEmpty() && wasHeapFull()) {
+            throw CommandException.outOfMemory();
+        }
+        failures = archive.chapter().last().equals(before) ? failures + 1 : 0;
         if (failures == 1) {
-            report("No leader answers; trying again.");
+            report.warn("No leader answers; trying again.");
         }
         Thread.sleep(PAUSE_MILLIS);
     }
 
+    /// The largest pool has the long-lived objects.
+    private static boolean wasHeapFull() {
+        return ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool -> pool.getType() == MemoryType.HEAP)
+                .map(MemoryPoolMXBean::getPeakUsage)
+                .max(Comparator.comparingLong(MemoryUsage::getMax))
+                .filter(peak -> peak.getUsed() > peak.getMax() / 10 * 9)
+                .isPresent();
+    }
+
     private Zxid finish() throws IOException, InterruptedException {
-        Zxid last = chapter.last();
-        if (chapter.isFull(chapterBytes)) {
-            continueInNewChapter();
-        } else if (chapter.isUndated() && connect() instanceof End.Complete) {
+        Zxid last = archive.chapter().last();
+        if (archive.isChapterFull()) {
+            archive.continueInNewChapter();
+        } else if (archive.chapter().isUndated() && connect() instanceof End.Complete) {
             // A snapshot has no timestamp. The second connection requested its last txn, which has one.
-            last = chapter.last();
+            last = archive.chapter().last();
         }
         return last;
     }
@@ -151,11 +158,12 @@ final class BackupWriter implements AutoCloseable {
 
     private End connect(List<InetSocketAddress> addresses) throws IOException, InterruptedException {
         progress.show(this::progressText);
+        receivesSnapshot = false;
         ReceivedEvents received = new ReceivedEvents();
         try (SocketLoops loops = new SocketLoops(1);
                 QuorumPort port = new QuorumPort(loops, QUORUM, source.security(), received, this::receiveSnapshot);
                 received) {
-            BackupObserver observer = new BackupObserver(port, received, chapter, repeatsLastTxn, this);
+            BackupObserver observer = new BackupObserver(port, received, archive.chapter(), repeatsLastTxn, this);
             End end = observer.run(addresses);
             if (observer.wasUpToDate()) {
                 failures = 0;
@@ -167,6 +175,7 @@ final class BackupWriter implements AutoCloseable {
     }
 
     private TreeReceiver receiveSnapshot(Zxid zxid) {
+        receivesSnapshot = true;
         long began = System.nanoTime();
         progress.show(() ->
                 "Receiving the snapshot at " + zxid + " since " + (System.nanoTime() - began) / 1_000_000_000 + " s");
@@ -185,38 +194,19 @@ final class BackupWriter implements AutoCloseable {
         progress.show(this::progressText);
         if (localLog != null
                 && localCopies++ < MAX_LOCAL_COPIES
-                && LocalLog.copy(localLog, chapter, zxid, this::received)) {
+                && LocalLog.copy(localLog, archive.chapter(), zxid, this::received)) {
             repeatsLastTxn = true;
         } else if (repeatsLastTxn) {
             repeatsLastTxn = false;
         } else {
-            beginChapter("the leader sends a snapshot in place of the txns after it");
-        }
-    }
-
-    private void beginChapter(String why) throws IOException {
-        Zxid last = chapter.last();
-        ChapterWriter next = ChapterWriter.open(archive.begin());
-        chapter.close();
-        chapter = next;
-        report("The ensemble's history does not continue " + last + " (" + why + "): "
-                + next.chapter().name() + " begins. The time in between cannot be restored.");
-    }
-
-    private void continueInNewChapter() throws IOException {
-        try (ChapterWriter full = chapter) {
-            chapter = ChapterWriter.open(archive.begin());
-            String name = chapter.chapter().name();
-            progress.show(() -> "Writing the snapshot of " + name);
-            chapter.continueAfter(full);
-            report(full.chapter().name() + " is full: " + name + " continues it.");
+            archive.beginAfterGap("the leader sends a snapshot in place of the txns after it");
         }
     }
 
     void report(String message) {
         progress.hide();
         if (follow || !message.equals(lastReport)) {
-            report.accept(message);
+            report.tell(message);
         }
         lastReport = message;
     }
@@ -228,25 +218,11 @@ final class BackupWriter implements AutoCloseable {
 
     /// The leader has sent the txn with which the chapter's snapshot ends.
     void snapshotDated(long millis) throws IOException {
-        try {
-            Span before = archive.spanBefore(chapter.chapter());
-            // If the ensemble went back to an older state, it has not been in that state ever since the txn's time.
-            if (before == null || (chapter.last().isAfter(before.last()) && millis > before.untilMillis())) {
-                chapter.backdate(millis);
-            }
-        } catch (CommandException ignored) {
-            // The previous chapter is damaged, which `verify` reports. Keep the arrival time of the snapshot.
-        }
+        archive.dateSnapshot(millis);
     }
 
     /// Whether to keep following the leader once the chapter is up to date.
     boolean follows() {
-        return follow && !chapter.isFull(chapterBytes);
-    }
-
-    @Override
-    public void close() {
-        progress.close();
-        chapter.close();
+        return follow && !archive.isChapterFull();
     }
 }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 record ChapterIndex(@Nullable Span span, boolean confirmed, List<Long> servers) {
     static final ChapterIndex EMPTY = new ChapterIndex(null, false, List.of());
 
-    private static final String NAME = "index";
+    static final String NAME = "index";
 
     /// @return null for a chapter of release 0.2.0 or older, which has none
     static @Nullable ChapterIndex read(Path chapter) throws IOException {

@@ -51,14 +51,28 @@ final class ChapterReplay {
         if (snapshot == null || !snapshot.zxid().equals(indexed.first())) {
             return unreadable("the snapshot at " + indexed.first() + " is missing in " + chapter.files());
         }
-        return of(chapter.name(), snapshot, chapter.logs(), indexed, moment, progress);
+        return of(
+                chapter.name(),
+                snapshot,
+                chapter.logs(),
+                indexed,
+                moment,
+                progress,
+                ChapterIndex.read(chapter.directory()) != null);
     }
 
     /// The same for any snapshot and the log files after it.
     ///
     /// @param name of the files, for the progress line
+    /// @param hasIndex whether a file records how far the log must reach
     static Result of(
-            String name, SnapshotFile snapshot, List<LogFile> logs, Span indexed, PointInTime moment, Progress progress)
+            String name,
+            SnapshotFile snapshot,
+            List<LogFile> logs,
+            Span indexed,
+            PointInTime moment,
+            Progress progress,
+            boolean hasIndex)
             throws IOException {
         progress.show(() -> name + ": reading the snapshot");
         TreeBuilder builder = new TreeBuilder(TtlForms.MARKED);
@@ -70,21 +84,24 @@ final class ChapterReplay {
             return unreadable(
                     oversize != null ? oversize.description() : snapshot.path() + " cannot be read: " + e.getMessage());
         }
-        return new ChapterReplay(builder.build(snapshot.zxid()), indexed, moment).replay(name, logs, progress);
+        return new ChapterReplay(builder.build(snapshot.zxid()), indexed, moment)
+                .replay(name, logs, progress, hasIndex);
     }
 
     private static Result unreadable(String fault) {
         return new Result(Tree.initial(), null, null, fault);
     }
 
-    private Result replay(String name, List<LogFile> logs, Progress progress) throws IOException {
+    private Result replay(String name, List<LogFile> logs, Progress progress, boolean hasIndex) throws IOException {
         for (int i = 0; i < logs.size() && result == null; i++) {
             String place = "%s: log file %d of %d, ".formatted(name, i + 1, logs.size());
             progress.show(() -> place + txns + " txns replayed");
             Inspection.LogEnd end = Inspection.local().read(logs.get(i), this::apply);
             // If the backup was killed, its last file may end in a partial txn. The next backup copies that txn
-            // again.
-            boolean mayBeCut = i == logs.size() - 1 && end.tail() != LogTail.DAMAGED;
+            // again. A copy of a growing file may also have a hole, but only after the end in its index.
+            boolean mayBeCut = i == logs.size() - 1
+                    && (end.tail() != LogTail.DAMAGED
+                            || (hasIndex && history.tree().zxid().equals(indexed.last())));
             if (result == null && end.tail() != LogTail.CLEAN && !mayBeCut && !hasReachedMoment()) {
                 OversizedRecord oversize =
                         OversizedRecord.inLog(Chapter.DISK, logs.get(i).path(), LogReader.TOOL_MAX_RECORD_BYTES);

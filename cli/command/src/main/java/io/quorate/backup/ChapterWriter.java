@@ -14,6 +14,7 @@ import io.quorate.storage.snapshot.SnapshotForm;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -133,6 +134,11 @@ final class ChapterWriter implements AutoCloseable {
     boolean isFull(long maxLogBytes) {
         Tree tree = history.tree();
         return logBytes > Math.max(maxLogBytes, 2 * (tree.approximateDataSize() + 100L * tree.znodeCount()));
+    }
+
+    /// Whether the chapter has txns, and covers more than this time.
+    boolean hasChangedOver(Duration time) {
+        return logBytes > 0 && written != null && written.untilMillis() - written.fromMillis() > time.toMillis();
     }
 
     /// Whether the chapter holds only a newly received snapshot, whose time could still be taken from its last txn.

@@ -8,16 +8,19 @@ import io.quorate.command.Progress;
 import io.quorate.command.ServerLogging;
 import io.quorate.command.Subcommand;
 import io.quorate.installation.ConfiguredServer;
+import io.quorate.installation.Installation;
+import io.quorate.installation.ServerProcessFinder;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.storage.StorageFailure;
 import io.quorate.tree.Tree;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,10 +39,7 @@ import picocli.CommandLine.Parameters;
             "For an ensemble, stop all servers and their clients, and restore the same moment for each server."
         })
 public final class RestoreCommand extends Subcommand {
-    @Parameters(
-            paramLabel = "DIR",
-            description = "The directory of the backup. Without a backup, the version-2 directory of a server, or a"
-                    + " copy of it; the moment must then be a zxid.")
+    @Parameters(paramLabel = "DIR", description = "The backup: " + StoredHistory.KINDS + ".")
     private Path directory = Path.of("");
 
     @Option(
@@ -63,7 +63,8 @@ public final class RestoreCommand extends Subcommand {
     @Option(
             names = {"--config", "-c"},
             paramLabel = "ZOO_CFG",
-            description = "Restore into the dataDir and dataLogDir of this stopped server. Can be given several times.")
+            description =
+                    "Restore into the dataDir and dataLogDir of this stopped server (default: that of this installation). Can be given several times.")
     private List<Path> configs = List.of();
 
     @Option(
@@ -87,6 +88,11 @@ public final class RestoreCommand extends Subcommand {
                     + " multiple of 1000 well above all epochs of the backup.")
     private @Nullable Long epoch;
 
+    @Option(
+            names = "--move-aside",
+            description = "First rename the server's version-2 directories to version-2.old-TIME.")
+    private boolean movesAside;
+
     @Override
     protected int run() throws IOException, InterruptedException {
         checkArguments();
@@ -100,6 +106,13 @@ public final class RestoreCommand extends Subcommand {
     }
 
     private void checkArguments() {
+        if (configs.isEmpty() && directories.isEmpty()) {
+            configs = Installation.zooCfg().stream().toList();
+        }
+        if (movesAside && !directories.isEmpty()) {
+            throw new ParameterException(
+                    commandLine(), "--move-aside needs --config, as --to does not name the dataLogDir.");
+        }
         int servers = configs.size() + directories.size();
         if (servers == 0) {
             throw new ParameterException(
@@ -115,19 +128,13 @@ public final class RestoreCommand extends Subcommand {
 
     private void restore(PointInTime moment) throws IOException, InterruptedException {
         List<RestoreTarget> targets = targets();
-        BackupArchive archive = new BackupArchive(directory);
-        ServerHistory server = archive.chapters().isEmpty() ? ServerHistory.in(directory, log) : null;
-        if (server == null && log != null) {
-            throw new CommandException("--log is for the files of a server, but " + directory + " has no snapshot.");
-        }
+        StoredHistory history = StoredHistory.at(directory, log);
         try (Progress progress = Progress.onTerminal()) {
-            RestoredState state =
-                    server == null ? RestoredState.of(archive, moment, progress) : server.stateAt(moment, progress);
+            RestoredState state = history.stateAt(moment, progress);
             progress.hide();
             List<Long> newIds = newIds(targets, state.servers());
             Zxid zxid = state.tree().zxid();
-            long firstEpoch =
-                    firstEpoch(server == null ? archive.highestEpoch() : server.highestEpoch(), state, targets);
+            long firstEpoch = firstEpoch(history.highestEpoch(), state, targets);
             // The zxid is above the backup's history, so no server replays that log on top of the restored
             // tree or sends it a DIFF. The zxid's counter distinguishes restores to different points in time.
             Tree restored = state.tree().withZxid(Zxid.of(firstEpoch, zxid.counter()));
@@ -139,17 +146,19 @@ public final class RestoreCommand extends Subcommand {
             for (int i = 0; i < targets.size(); i++) {
                 RestoreTarget target = targets.get(i);
                 progress.show(() -> "Writing " + target.data());
-                target.write(restored);
+                List<Path> former = target.write(restored, movesAside);
                 progress.hide();
+                former.forEach(files -> say("The former files are in " + files + "."));
                 say(target.data() + ": " + restored.znodeCount() + " znodes as of " + zxid);
                 identify(target, newIds.isEmpty() ? null : newIds.get(i));
             }
             say("Restored the state of " + state.since() + ", zxid " + zxid + ". The new history begins at epoch "
                     + firstEpoch + ".");
-            if (moment.millis() != null && state.span().endsBefore(moment)) {
-                warn("The backup ends at " + Instant.ofEpochMilli(state.span().untilMillis()) + ", before " + moment
-                        + ": changes in between are not restored.");
+            if (history instanceof ServerHistory && moment.zxid() == null && zxid.epoch() > 0) {
+                warn("Each server's files may end at another txn. Restore all members of an ensemble with --at " + zxid
+                        + ".");
             }
+            state.shortfall(moment).ifPresent(this::warn);
         }
     }
 
@@ -207,6 +216,12 @@ public final class RestoreCommand extends Subcommand {
         List<RestoreTarget> targets = new ArrayList<>();
         for (Path config : configs) {
             targets.add(RestoreTarget.ofConfig(config));
+            Optional<String> running =
+                    movesAside ? ServerProcessFinder.of(ConfiguredServer.read(config, null, null)) : Optional.empty();
+            if (running.isPresent()) {
+                throw new CommandException(
+                        "Nothing was changed: " + running.get() + " uses the files of " + config + ". Stop it first.");
+            }
         }
         directories.forEach(data -> targets.add(new RestoreTarget(data, data)));
         List<Path> occupied = new ArrayList<>();
@@ -219,10 +234,16 @@ public final class RestoreCommand extends Subcommand {
             named.add(data);
             occupied.addAll(target.occupied());
         }
-        if (!occupied.isEmpty()) {
+        for (Path files : occupied) {
+            if (movesAside && Files.isSymbolicLink(files)) {
+                throw new CommandException(files
+                        + " is a link, and a new directory would be on another disk. Move its content away yourself.");
+            }
+        }
+        if (!occupied.isEmpty() && !movesAside) {
             throw new CommandException(occupied.stream()
                     .map(files -> files + " exists. Move it away first; it may be needed.")
-                    .collect(Collectors.joining("\n")));
+                    .collect(Collectors.joining("\n", "", directories.isEmpty() ? " --move-aside does that." : "")));
         }
         return targets;
     }

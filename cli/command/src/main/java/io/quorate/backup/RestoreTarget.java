@@ -11,6 +11,7 @@ import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.configuration.MyId;
 import io.quorate.runtime.survivor.RestoredDirectory;
 import io.quorate.storage.Disk;
+import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.LogLocation;
 import io.quorate.storage.log.LogFile;
@@ -18,8 +19,12 @@ import io.quorate.tree.Tree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// The directories of one stopped server that a restore fills.
@@ -45,6 +50,23 @@ record RestoreTarget(Path data, Path log) {
             }
         }
         return occupied;
+    }
+
+    /// Renames the {@link #occupied} directories, and returns their new names.
+    private List<Path> moveAside() throws IOException {
+        String suffix = ".old-"
+                + DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss.SSS", Locale.ROOT)
+                        .format(LocalDateTime.now(ZoneId.systemDefault()));
+        List<Path> moved = new ArrayList<>();
+        for (Path directory : occupied()) {
+            // Two names may lead to one directory.
+            if (Files.exists(directory)) {
+                moved.add(directory.resolveSibling(directory.getFileName() + suffix));
+                DISK.rename(directory, moved.getLast());
+                DISK.syncDirectory(directory.resolveSibling("."));
+            }
+        }
+        return moved;
     }
 
     /// The highest epoch in directories that were moved aside within `data`; 0 if there is none.
@@ -102,10 +124,19 @@ record RestoreTarget(Path data, Path log) {
     }
 
     /// `version-2` is created atomically, so that a server cannot start on the remains of an interrupted restore.
-    void write(Tree state) throws IOException {
+    /// The former files stay in place until the new ones are complete.
+    ///
+    /// @return the new names of the directories that were {@link #occupied}
+    List<Path> write(Tree state, boolean movesAside) throws IOException {
         Path unfinished = data.resolve(DataDirectory.UNFINISHED_PREFIX + "restore");
         LocalFiles.deleteAll(unfinished);
-        RestoredDirectory.write(DISK, unfinished, state);
+        try {
+            RestoredDirectory.write(DISK, unfinished, state);
+        } catch (StorageFailure e) {
+            LocalFiles.deleteAll(unfinished);
+            throw e;
+        }
+        List<Path> former = movesAside ? moveAside() : List.of();
         Path files = data.resolve(DataDirectory.VERSION_DIRECTORY);
         DISK.rename(unfinished.resolve(DataDirectory.VERSION_DIRECTORY), files);
         DISK.delete(unfinished);
@@ -115,5 +146,6 @@ record RestoreTarget(Path data, Path log) {
         Path logFiles = log.resolve(DataDirectory.VERSION_DIRECTORY);
         DISK.createDirectories(logFiles);
         LocalFiles.passToOwnerOfDirectory(logFiles);
+        return former;
     }
 }

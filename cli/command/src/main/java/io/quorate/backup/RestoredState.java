@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /// The state that an ensemble had at a moment, according to its backup.
@@ -18,7 +19,15 @@ import java.util.function.Predicate;
 /// @param since when it came about; for a snapshot, when the chapter begins
 /// @param span of the chapter that it is from
 /// @param servers the ids of the members; empty if they are unknown
-record RestoredState(Tree tree, Instant since, Span span, List<Long> servers) {
+public record RestoredState(Tree tree, Instant since, Span span, List<Long> servers) {
+    /// A warning if the files end before the time that was asked for.
+    public Optional<String> shortfall(PointInTime moment) {
+        return moment.millis() != null && span.endsBefore(moment)
+                ? Optional.of("The backup ends at " + Instant.ofEpochMilli(span.untilMillis()) + ", before " + moment
+                        + ": changes in between are not restored.")
+                : Optional.empty();
+    }
+
     private record Candidate(Chapter chapter, Span span, List<Long> servers) {}
 
     /// A time after the end of the backup stands for its end.

@@ -1,5 +1,6 @@
 package io.quorate.backup;
 
+import io.quorate.admin.Fields;
 import io.quorate.command.PointInTime;
 import io.quorate.model.Zxid;
 import java.time.Instant;
@@ -11,7 +12,7 @@ import java.time.Instant;
 ///     milliseconds since 1970
 /// @param last the zxid of the last state
 /// @param untilMillis the latest time at which it is known to have been in the last state
-record Span(Zxid first, long fromMillis, Zxid last, long untilMillis) {
+public record Span(Zxid first, long fromMillis, Zxid last, long untilMillis) {
     /// One state at one time.
     static Span at(Zxid zxid, long millis) {
         return new Span(zxid, millis, zxid, millis);
@@ -31,6 +32,14 @@ record Span(Zxid first, long fromMillis, Zxid last, long untilMillis) {
 
     boolean endsBefore(PointInTime moment) {
         return !moment.isReachedBy(last, untilMillis);
+    }
+
+    Fields fields() {
+        return new Fields()
+                .with("first", first)
+                .with("from", Instant.ofEpochMilli(fromMillis))
+                .with("last", last)
+                .with("until", Instant.ofEpochMilli(untilMillis));
     }
 
     String beginning() {

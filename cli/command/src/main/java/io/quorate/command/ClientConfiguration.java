@@ -130,8 +130,12 @@ public final class ClientConfiguration {
         return credentials.isEmpty() ? null : credentials;
     }
 
+    public boolean usesTls() {
+        return Boolean.parseBoolean(properties.getProperty(SECURE, "false").strip());
+    }
+
     private @Nullable Tls tls() {
-        return Boolean.parseBoolean(properties.getProperty(SECURE, "false").strip()) ? stores() : null;
+        return usesTls() ? stores() : null;
     }
 
     /// The keys and trusted certificates, regardless of `zookeeper.client.secure`.

@@ -15,6 +15,13 @@ public final class CommandException extends RuntimeException {
         this.exitCode = exitCode;
     }
 
+    public static CommandException outOfMemory() {
+        long megabytes = Runtime.getRuntime().maxMemory() >> 20;
+        return new CommandException("This command is out of memory: its heap has " + megabytes + " MB. Run it with "
+                + System.getProperty("quorate.heapVariable", "ZK_CLIENT_HEAP") + "=" + 2 * megabytes
+                + " or more in the environment.");
+    }
+
     public String sentence() {
         return String.valueOf(getMessage());
     }

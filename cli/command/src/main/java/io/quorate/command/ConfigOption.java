@@ -9,7 +9,7 @@ public final class ConfigOption {
     @Option(
             names = {"--config", "-c"},
             paramLabel = "ZOO_CFG",
-            description = "The configuration of a server.")
+            description = "The configuration of a server (default: that of this installation).")
     private @Nullable Path file;
 
     /// Null if it was not given.

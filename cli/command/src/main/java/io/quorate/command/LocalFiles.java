@@ -64,7 +64,7 @@ public final class LocalFiles {
     }
 
     /// Lists each directory before its content.
-    private static List<Path> withContent(Path top) throws IOException {
+    public static List<Path> withContent(Path top) throws IOException {
         try (Stream<Path> paths = Files.walk(top)) {
             return paths.toList();
         }

@@ -35,7 +35,7 @@ public record PointInTime(@Nullable Zxid zxid, @Nullable Long millis) {
                     ? OffsetDateTime.parse(iso).toInstant()
                     : LocalDateTime.parse(iso).atZone(ZoneId.systemDefault()).toInstant();
             return new PointInTime(null, instant.toEpochMilli());
-        } catch (NumberFormatException | DateTimeException e) {
+        } catch (NumberFormatException | DateTimeException | ArithmeticException e) {
             throw new IllegalArgumentException(
                     "'" + text + "' is neither a zxid such as 0x10000002a, nor a time such as 2026-12-19T22:00:00,"
                             + " nor 'end'.",

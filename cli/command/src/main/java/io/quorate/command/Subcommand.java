@@ -1,10 +1,13 @@
 package io.quorate.command;
 
+import io.quorate.admin.Fields;
+import io.quorate.admin.Json;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
+import java.nio.file.AccessDeniedException;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -31,6 +34,11 @@ public abstract class Subcommand implements Callable<Integer> {
             return run();
         } catch (CommandException e) {
             return fail(blamesArguments ? INVALID : e.exitCode(), e.sentence());
+        } catch (AccessDeniedException e) {
+            return fail(
+                    1, "This user has no permission for " + e.getFile() + ". Run the command as the server's user.");
+        } catch (OutOfMemoryError e) {
+            return fail(1, CommandException.outOfMemory().sentence());
         } finally {
             out().flush();
         }
@@ -55,6 +63,11 @@ public abstract class Subcommand implements Callable<Integer> {
 
     protected final void say(String line) {
         out().println(line);
+    }
+
+    /// Prints a JSON object on one line.
+    protected final void sayJson(Fields fields) {
+        say(PrintableText.of(Json.line(fields)));
     }
 
     protected final void warn(String line) {

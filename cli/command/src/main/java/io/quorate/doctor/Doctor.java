@@ -46,13 +46,13 @@ import java.util.Set;
 /// Runs all checks on the configurations, directories and servers that the user has named.
 ///
 /// @param summary one line for each directory and server that was checked
-record Doctor(Findings findings, List<String> summary) {
+record Doctor(Findings findings, List<String> summary, List<RunningServer> servers) {
     /// @param myId the id of this server, if the user has given one
     static Doctor examine(
             List<ConfiguredServer> configurations, OptionalLong myId, List<ServerAddress> addresses, Probe probe)
             throws InterruptedException {
         Findings findings = new Findings();
-        Doctor doctor = new Doctor(findings, new ArrayList<>());
+        Doctor doctor = new Doctor(findings, new ArrayList<>(), new ArrayList<>());
         for (ConfiguredServer configured : configurations) {
             new ConfigurationCheck(configured, findings).check();
             JvmOptionsCheck.check(configured, findings);
@@ -79,8 +79,23 @@ record Doctor(Findings findings, List<String> summary) {
             VulnerabilityCheck.check(servers, ZooKeeperVulnerabilities.read(), findings);
             ClockCheck.check(servers, configurations, findings);
             servers.forEach(doctor::summarize);
+            doctor.servers.addAll(servers);
         }
         return doctor;
+    }
+
+    /// A member that the user has not named.
+    ///
+    /// @param isUnconfirmed whether it is a voter, and its leader does not report who is in sync
+    void addUnreached(RunningServer server, boolean isUnconfirmed) {
+        summarize(server);
+        String what = "This member does not answer: " + server.silence() + ".";
+        String remedy = "Start it, unless its client port is closed to this machine.";
+        if (isUnconfirmed) {
+            findings.warning(server.name(), what, remedy);
+        } else {
+            findings.note(server.name(), what, remedy);
+        }
     }
 
     private void summarize(RunningServer server) {

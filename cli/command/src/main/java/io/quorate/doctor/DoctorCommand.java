@@ -1,16 +1,18 @@
 package io.quorate.doctor;
 
+import io.quorate.admin.Fields;
 import io.quorate.client.ServerAddress;
-import io.quorate.command.ClientOption;
 import io.quorate.command.CommandException;
 import io.quorate.command.DirectoryOptions;
 import io.quorate.command.ServerLogging;
-import io.quorate.command.ServerOption;
 import io.quorate.command.Subcommand;
 import io.quorate.doctor.findings.Finding;
 import io.quorate.doctor.findings.FindingsReport;
 import io.quorate.doctor.findings.Repair;
+import io.quorate.ensemble.Discovery;
+import io.quorate.ensemble.FoundServer;
 import io.quorate.installation.ConfiguredServer;
+import io.quorate.installation.EnsembleOptions;
 import io.quorate.installation.ServerProcessFinder;
 import io.quorate.probe.Probe;
 import java.io.IOException;
@@ -24,6 +26,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,20 +47,15 @@ public final class DoctorCommand extends Subcommand {
     @Parameters(
             arity = "0..*",
             paramLabel = "ZOO_CFG",
-            description = "The configuration of one server, or of all servers to compare them.")
+            description =
+                    "The configuration of one server, or of all servers to compare them. Without files, the doctor checks this installation and its running ensemble.")
     private List<Path> files = List.of();
 
     @Mixin
     private DirectoryOptions directories = new DirectoryOptions();
 
-    @Option(
-            names = {"--server", "-s"},
-            paramLabel = "HOST:PORT[,...]",
-            description = "Running servers to check, by their client ports.")
-    private @Nullable String servers;
-
     @Mixin
-    private ClientOption client = new ClientOption();
+    private EnsembleOptions ensemble = new EnsembleOptions();
 
     @Option(
             names = "--repair",
@@ -73,27 +71,65 @@ public final class DoctorCommand extends Subcommand {
     @Option(names = "--myid", paramLabel = "N", description = "With --repair: the id of this server.")
     private @Nullable Long myId;
 
+    @Option(names = "--json", description = "Print the findings and the checklist as one line of JSON.")
+    private boolean json;
+
     @Override
     protected int run() throws InterruptedException {
         blameArguments(true);
         ServerLogging.turnOff();
-        List<ServerAddress> addresses = servers == null ? List.of() : ServerOption.parse(servers);
+        boolean namesFiles = !files.isEmpty() || directories.data() != null;
+        if (!namesFiles || ensemble.namesConfig()) {
+            files = Stream.concat(ensemble.target().configFile().stream(), files.stream())
+                    .toList();
+        }
         check();
+        // A repair, or a check of files before a start, needs no running server.
+        boolean asksServers = ensemble.namesServers() || (!namesFiles && !repair);
+        Discovery found = asksServers ? Discovery.of(ensemble.target()) : new Discovery(List.of(), null);
+        List<ServerAddress> addresses = found.withinReach().addresses();
         Doctor doctor = doctor(addresses);
-        doctor.summary().forEach(this::say);
-        say("");
-        FindingsReport.lines(doctor.findings()).forEach(this::say);
+        List<FoundServer> unconfirmed =
+                asksServers ? found.unconfirmedVoters(ensemble.target().client().probe()) : List.of();
+        for (FoundServer member : found.servers()) {
+            if (!addresses.contains(member.address())) {
+                doctor.addUnreached(member.server(), unconfirmed.contains(member));
+            }
+        }
+        print(doctor);
         if (repair) {
             doctor = repair(doctor, addresses);
         }
         return doctor.findings().hasProblems() ? 1 : 0;
     }
 
+    private void print(Doctor doctor) {
+        List<Checklist.Item> checklist = Checklist.of(configurations(), doctor.servers());
+        if (json) {
+            sayJson(new Fields()
+                    .with("ok", !doctor.findings().hasProblems())
+                    .with("summary", doctor.summary())
+                    .with("findings", FindingsReport.fields(doctor.findings()))
+                    .with(
+                            "checklist",
+                            checklist.stream().map(Checklist.Item::fields).toList()));
+            return;
+        }
+        doctor.summary().forEach(this::say);
+        say("");
+        if (!repair && (!files.isEmpty() || !doctor.servers().isEmpty())) {
+            say("Checklist for production (docs/installation.md):");
+            checklist.forEach(item -> say(item.line()));
+            say("");
+        }
+        FindingsReport.lines(doctor.findings()).forEach(this::say);
+    }
+
     private void check() {
         Path data = directories.data();
         Path log = directories.log();
-        if (files.isEmpty() && data == null && servers == null) {
-            throw new CommandException("Name what to check: quorate doctor ZOO_CFG, --data DIR or --server HOST:PORT.");
+        if (repair && json) {
+            throw new CommandException("Use either --repair or --json.");
         }
         if (files.size() > 1 && (data != null || repair)) {
             throw new CommandException("--data and --repair work on one server: name one configuration.");
@@ -133,7 +169,8 @@ public final class DoctorCommand extends Subcommand {
 
     private Doctor doctor(List<ServerAddress> addresses) throws InterruptedException {
         List<ConfiguredServer> configurations = configurations();
-        Probe probe = addresses.isEmpty() ? Probe.PLAIN : client.read().probe();
+        Probe probe =
+                addresses.isEmpty() ? Probe.PLAIN : ensemble.target().client().probe();
         OptionalLong id = myId == null ? OptionalLong.empty() : OptionalLong.of(myId);
         return Doctor.examine(configurations, id, addresses, probe);
     }

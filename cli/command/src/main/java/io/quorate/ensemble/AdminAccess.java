@@ -32,10 +32,18 @@ record AdminAccess(
     /// A running server, by its client port and by what is known of its id.
     record Candidate(ServerAddress address, Predicate<ServerId> hasId) {}
 
-    /// The port of `--admin`, or else of `--config`.
+    /// The port of `--admin`, or else of `--config`, unless another server has taken that.
     Optional<AdminClient> named() {
-        return Optional.ofNullable(admin != null || config == null ? admin : AdminPort.of(config))
-                .map(this::client);
+        return admin != null || config == null
+                ? Optional.ofNullable(admin).map(this::client)
+                : Optional.of(client(AdminPort.of(config)))
+                        .filter(port -> port.belongsTo(config).orElse(true));
+    }
+
+    /// Sends a command to a client port, unless the user has named an admin port. Empty if it needs an admin port.
+    Optional<Map<String, String>> sendAsSuperUser(
+            List<ServerAddress> servers, String command, Map<String, String> parameters) throws InterruptedException {
+        return admin != null ? Optional.empty() : new SuperUserCalls(sessions).send(servers, command, parameters);
     }
 
     private AdminClient client(AdminPort port) {
@@ -59,6 +67,7 @@ record AdminAccess(
     AdminClient find(List<Candidate> candidates) {
         List<ServerConfig> local = localConfigs();
         CommandException problem = null;
+        AdminClient unverified = null;
         List<Candidate> elsewhere = new ArrayList<>();
         for (Candidate candidate : candidates) {
             Optional<ServerConfig> own = local.stream()
@@ -69,7 +78,17 @@ record AdminAccess(
                 continue;
             }
             try {
-                return client(AdminPort.of(own.get()));
+                AdminClient client = client(AdminPort.of(own.get()));
+                Optional<Boolean> isOwn = client.belongsTo(own.get());
+                if (isOwn.orElse(false)) {
+                    return client;
+                } else if (isOwn.isPresent()) {
+                    throw new CommandException(
+                            "Another server has the admin port of " + candidate.address() + ", "
+                                    + client.port().address()
+                                    + ". Give each server of this machine its own admin.serverPort, or give --auth of the super user.");
+                }
+                unverified = unverified == null ? client : unverified;
             } catch (CommandException e) {
                 problem = e;
             }
@@ -85,13 +104,20 @@ record AdminAccess(
                 problem = e;
             }
         }
+        if (unverified != null) {
+            // Its first request explains what is wrong.
+            return unverified;
+        }
         throw problem != null
                 ? problem
                 : new CommandException(
                         "No admin port of this ensemble was found that this machine can reach. By default"
                                 + " a server opens it for its own machine only: run this command there, with --config ZOO_CFG."
                                 + " Or name it with --admin HOST:PORT. If it is off, remove admin.enableServer=false and restart"
-                                + " that server.");
+                                + " that server. The super user needs no admin port"
+                                + (sessions.credentials() == null
+                                        ? ": give --auth or --client-configuration."
+                                        : ", but no server has taken this login for the super user's. Check the password."));
     }
 
     /// Empty if the server reports that it has none for this machine.

@@ -8,9 +8,11 @@ import io.quorate.command.ClientConfiguration;
 import io.quorate.command.CommandException;
 import io.quorate.command.Credentials;
 import io.quorate.command.PrintableText;
+import io.quorate.installation.LocalConfigs;
 import io.quorate.load.ServerLoad;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.client.ShedStep;
+import io.quorate.runtime.configuration.ServerConfig;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -80,6 +82,24 @@ public record AdminClient(
         }
     }
 
+    /// Whether the port that a configuration names is that server's. The first server of a machine gets a port, and
+    /// the others run without it. Empty if the port does not tell.
+    Optional<Boolean> belongsTo(ServerConfig server) {
+        try {
+            Map<String, String> fields = send("GET", "configuration", null).fields();
+            boolean hasPort = fields.getOrDefault("client_port", "").matches("[1-9]\\d*");
+            return Optional.ofNullable(fields.get("server_id"))
+                    .map(id -> (server.membership().standalone()
+                                    || id.equals(server.membership().self().toString()))
+                            && (!hasPort
+                                    || LocalConfigs.clientAddresses(server).stream()
+                                            .anyMatch(own ->
+                                                    Integer.toString(own.port()).equals(fields.get("client_port")))));
+        } catch (IOException ignored) {
+            return Optional.empty();
+        }
+    }
+
     /// Returns when `server` leads.
     ///
     /// @return the former leader, if the server names it
@@ -93,12 +113,15 @@ public record AdminClient(
         throw failure("leader_change", reply);
     }
 
-    /// Returns when the change is committed.
-    void changeRule(Map<String, String> parameters) {
-        String query = parameters.entrySet().stream()
+    static String query(Map<String, String> parameters) {
+        return parameters.entrySet().stream()
                 .map(one -> one.getKey() + "=" + URLEncoder.encode(one.getValue(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining("&"));
-        Reply reply = sendAuthorized("client_rule?" + query);
+    }
+
+    /// Returns when the change is committed.
+    void changeRule(Map<String, String> parameters) {
+        Reply reply = sendAuthorized("client_rule?" + query(parameters));
         requirePermission(reply, "a change of the rules");
         if (reply.status() != 200 || !reply.fields().containsKey("client")) {
             throw failure("client_rule", reply);

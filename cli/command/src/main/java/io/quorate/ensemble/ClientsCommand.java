@@ -1,9 +1,9 @@
 package io.quorate.ensemble;
 
-import io.quorate.admin.Json;
+import io.quorate.client.ServerAddress;
 import io.quorate.command.CommandException;
-import io.quorate.command.PrintableText;
 import io.quorate.command.Subcommand;
+import io.quorate.command.TimeSpan;
 import io.quorate.load.EnsembleLoad;
 import io.quorate.load.ServerLoad;
 import io.quorate.replica.fairness.ClientRule.Action;
@@ -11,10 +11,8 @@ import io.quorate.runtime.rules.RuleChange;
 import io.quorate.runtime.rules.RuleException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,13 +32,10 @@ import picocli.CommandLine.Parameters;
         description = {
             "Shows which clients load the ensemble, and where; limits, closes or refuses a client.",
             "Each server needs load in its 4lw.commands.whitelist, or an admin port that this machine reaches. A change"
-                    + " needs the admin port of any one server, and all permissions on the znode /.",
+                    + " needs the super user, or else an admin port and all permissions on the znode /.",
             "Exit code 0: done. 1: no server reports, or no change is confirmed. 2: invalid arguments."
         })
 public final class ClientsCommand extends Subcommand {
-    private static final Pattern TIME = Pattern.compile("([1-9]\\d{0,8})([smhd]?)");
-    private static final Map<String, Integer> UNIT_SECONDS = Map.of("", 1, "s", 1, "m", 60, "h", 3600, "d", 86_400);
-
     @Parameters(
             index = "0",
             arity = "0..1",
@@ -91,7 +86,7 @@ public final class ClientsCommand extends Subcommand {
         blameArguments(true);
         checkUsage();
         RuleChange change = action.isEmpty() ? null : change();
-        LoadSurvey survey = new LoadSurvey(options.read(commandLine(), defaultAdminPort));
+        LoadSurvey survey = new LoadSurvey(options.read(defaultAdminPort));
         blameArguments(false);
         EnsembleLoad load = survey.take(commandLine().getParseResult().hasMatchedOption("--server"));
         return change == null ? show(load) : apply(change, load, survey);
@@ -128,13 +123,8 @@ public final class ClientsCommand extends Subcommand {
             parameters.put(action.equals("undo") ? "only" : "rate", value);
         }
         if (time != null) {
-            Matcher parts = TIME.matcher(time);
-            if (!parts.matches()) {
-                throw new CommandException("--for is '" + time + "'; expected a time such as 30s, 10m, 2h or 1d.");
-            }
             parameters.put(
-                    "seconds",
-                    Long.toString(Long.parseLong(parts.group(1)) * UNIT_SECONDS.getOrDefault(parts.group(2), 1)));
+                    "seconds", Long.toString(TimeSpan.parse("--for", time).toSeconds()));
         }
         return parameters;
     }
@@ -142,7 +132,7 @@ public final class ClientsCommand extends Subcommand {
     private int show(EnsembleLoad load) {
         boolean reported = load.reports().findAny().isPresent();
         if (json) {
-            say(PrintableText.of(Json.line(load.fields())));
+            sayJson(load.fields());
         } else {
             if (reported) {
                 ClientsText.tables(load).forEach(this::say);
@@ -156,18 +146,17 @@ public final class ClientsCommand extends Subcommand {
         return reported ? 0 : 1;
     }
 
-    private int apply(RuleChange change, EnsembleLoad load, LoadSurvey survey) {
+    private int apply(RuleChange change, EnsembleLoad load, LoadSurvey survey) throws InterruptedException {
         load.servers().stream()
                 .filter(server -> server.hasProblem() && !server.enforces())
                 .map(ClientsText::problem)
                 .forEach(this::warn);
         List<ServerLoad> able =
                 load.servers().stream().filter(ServerLoad::enforces).toList();
-        Optional<AdminClient> named = survey.access().named();
-        if (able.isEmpty() && named.isEmpty()) {
+        AdminAccess access = survey.access();
+        if (able.isEmpty() && access.named().isEmpty()) {
             return fail(1, "No server was found that can store a rule. Name one with --server or --admin.");
         }
-        AdminClient admin = named.orElseGet(() -> survey.adminOf(able));
         ClientsText.warnings(change, load).forEach(this::warn);
         if ((change.action() == Action.CLOSE || change.action() == Action.REFUSE) && !yes) {
             say(ClientsText.consequences(change, load));
@@ -175,7 +164,12 @@ public final class ClientsCommand extends Subcommand {
                 return fail(1, "Nothing was changed. In a script, add --yes.");
             }
         }
-        admin.changeRule(parameters());
+        List<ServerAddress> addresses = able.stream()
+                .flatMap(server -> Stream.ofNullable(server.address()))
+                .toList();
+        if (access.sendAsSuperUser(addresses, "client_rule", parameters()).isEmpty()) {
+            access.named().orElseGet(() -> survey.adminOf(able)).changeRule(parameters());
+        }
         say(ClientsText.done(change));
         if (load.servers().stream().anyMatch(server -> server.hasProblem() && !server.enforces())) {
             warn("The change applies to every server with Quorate 0.4.0 or later, also if it could not be asked.");

@@ -10,6 +10,7 @@ import io.quorate.client.ServerAddress;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.Credentials;
 import io.quorate.conditions.ConditionQuery;
+import io.quorate.conditions.ObservedState;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.ZnodePath;
@@ -157,25 +158,20 @@ record Contact(
         if (isInSync()) {
             return "completes no flush within " + TIMEOUT_MILLIS / 1000 + " s";
         }
-        if (server.isDedicatedLeader()) {
-            return ConditionQuery.reports(server, ConditionKind.DISK_STALLED)
-                    ? "completes no flush"
-                    : "leads with leaderServes=no, and none of its followers was found";
-        }
-        if (server.closesConnections()) {
-            return ClosedException.REASON + " (see maxClientCnxns)";
-        }
-        if (!server.answersAtAll()) {
-            return "does not reply";
-        }
-        if (server.is("standalone")) {
-            return "is standalone";
-        }
-        if (server.is("read-only") || server.isLooking()) {
-            return ConditionQuery.reports(server, ConditionKind.REJOINING)
-                    ? "is rejoining, or waits for a voter that is; with a voter down, that can take twice initLimit"
-                    : "has no leader";
-        }
-        return server.isServing() ? "completes no sync within " + TIMEOUT_MILLIS / 1000 + " s" : "serves no clients";
+        return switch (ObservedState.of(server)) {
+            case DEDICATED_LEADER ->
+                ConditionQuery.reports(server, ConditionKind.DISK_STALLED)
+                        ? "completes no flush"
+                        : "leads with leaderServes=no, and none of its followers was found";
+            case CLOSES_CONNECTIONS -> ClosedException.REASON + " (see maxClientCnxns)";
+            case REFUSES_TLS, TIMED_OUT, DOWN -> "does not reply";
+            case STANDALONE -> "is standalone";
+            case READ_ONLY, LOOKING ->
+                ConditionQuery.reports(server, ConditionKind.REJOINING)
+                        ? "is rejoining, or waits for a voter that is; with a voter down, that can take twice initLimit"
+                        : "has no leader";
+            case LEADER, FOLLOWER, OBSERVER -> "completes no sync within " + TIMEOUT_MILLIS / 1000 + " s";
+            case NOT_WHITELISTED, UNRECOGNIZED -> "serves no clients";
+        };
     }
 }

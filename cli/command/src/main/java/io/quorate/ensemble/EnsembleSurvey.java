@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +45,7 @@ record EnsembleSurvey(List<Contact> contacts, @Nullable EnsembleConfig config) {
         if (contacts.stream().noneMatch(contact -> contact.server().isRunning())) {
             contacts.addAll(contact(LocalServers.peersOf(given), sessions));
         }
-        contacts.addAll(contact(of(contacts).missingAddresses(), sessions));
+        contacts.addAll(contact(of(contacts).missingAddresses(sessions.probe().requiresTls()), sessions));
         return of(contacts).withDedicatedLeader(sessions.probe());
     }
 
@@ -82,7 +83,7 @@ record EnsembleSurvey(List<Contact> contacts, @Nullable EnsembleConfig config) {
 
     /// The lines need not be equal: a server's own line may have a wildcard address. Of two servers, that leaves no
     /// common host.
-    private static boolean areOneEnsemble(@Nullable EnsembleConfig one, @Nullable EnsembleConfig other) {
+    static boolean areOneEnsemble(@Nullable EnsembleConfig one, @Nullable EnsembleConfig other) {
         if (one == null || other == null) {
             return true;
         }
@@ -101,47 +102,18 @@ record EnsembleSurvey(List<Contact> contacts, @Nullable EnsembleConfig config) {
         return config == null ? List.of() : config.members().values();
     }
 
-    /// Where the members that were not asked yet should be. Many configurations name no client ports, and have the
-    /// same one on all machines.
-    private Set<ServerAddress> missingAddresses() {
-        Set<ServerAddress> missing = new LinkedHashSet<>();
-        for (Member member : members()) {
-            Contact known =
-                    contacts.stream().filter(Contact::isInSync).findFirst().orElseThrow();
-            if (contactOf(member.server()).isEmpty()) {
-                clientAddress(member, known)
-                        .filter(address -> contacts.stream().noneMatch(one -> Hosts.areSame(one.address(), address)))
-                        .ifPresent(missing::add);
-            }
+    /// Where the members that were not asked yet should be.
+    private Set<ServerAddress> missingAddresses(boolean tls) {
+        if (config == null) {
+            return Set.of();
         }
-        return missing;
-    }
-
-    /// @param known shows whether plain or secure ports are in use
-    private Optional<ServerAddress> clientAddress(Member member, Contact known) {
-        boolean secure = members().stream()
-                .flatMap(one -> address(one, one.secureClientAddress()).stream())
-                .anyMatch(address -> address.port() == known.address().port());
-        String host = member.address().host();
-        return address(member, secure ? member.secureClientAddress() : member.clientAddress())
-                .or(() -> Optional.of(new ServerAddress(host, known.address().port())))
-                .filter(address -> !Hosts.isWildcard(address.host()));
-    }
-
-    /// The client addresses in the member's line.
-    static List<ServerAddress> clientAddresses(Member member) {
-        return Stream.concat(
-                        address(member, member.clientAddress()).stream(),
-                        address(member, member.secureClientAddress()).stream())
-                .toList();
-    }
-
-    private static Optional<ServerAddress> address(Member member, @Nullable String text) {
-        return Optional.ofNullable(text)
-                .map(ServerAddress::parse)
-                .map(address -> Hosts.isWildcard(address.host())
-                        ? new ServerAddress(member.address().host(), address.port())
-                        : address);
+        Contact known = contacts.stream().filter(Contact::isInSync).findFirst().orElseThrow();
+        var addresses = new MemberAddresses(config, known.address(), tls);
+        return members().stream()
+                .filter(member -> contactOf(member.server()).isEmpty())
+                .flatMap(member -> addresses.of(member).stream())
+                .filter(address -> contacts.stream().noneMatch(one -> Hosts.areSame(one.address(), address)))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /// Empty if the server is not a member, or could be one of several.
@@ -161,7 +133,7 @@ record EnsembleSurvey(List<Contact> contacts, @Nullable EnsembleConfig config) {
     }
 
     private static boolean hasAddress(Member member, ServerAddress address) {
-        return clientAddresses(member).stream().anyMatch(own -> Hosts.areSame(own, address));
+        return MemberAddresses.listed(member).stream().anyMatch(own -> Hosts.areSame(own, address));
     }
 
     /// Whether the member's line has this client address, or this host and no client address.

@@ -30,6 +30,12 @@ record LoadSurvey(AdminAccess access) {
                     .toList();
             known.addAll(Concurrently.ask(more, this::ask));
         }
+        if (access.admin() == null && known.size() == 1) {
+            known.addAll(Concurrently.ask(
+                    LocalServers.neighborsOf(
+                            access.listed().getFirst(), access.configuration().usesTls()),
+                    this::ask));
+        }
         return EnsembleLoad.complete(known, access.sessions().probe().requiresTls(), (address, tls) -> ask(address));
     }
 

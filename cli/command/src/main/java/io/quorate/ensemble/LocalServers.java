@@ -1,11 +1,15 @@
 package io.quorate.ensemble;
 
 import io.quorate.client.ServerAddress;
+import io.quorate.installation.ConfiguredServer;
 import io.quorate.installation.LocalConfigs;
 import io.quorate.probe.Hosts;
+import io.quorate.probe.RunningServer;
 import io.quorate.runtime.configuration.ServerConfig;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Relates client addresses to the configurations of the servers that run on this machine.
@@ -16,10 +20,43 @@ public final class LocalServers {
     static List<ServerAddress> peersOf(Collection<ServerAddress> addresses) {
         return LocalConfigs.running().stream()
                 .filter(config -> config.membership().configurations().current().members().values().stream()
-                        .flatMap(member -> EnsembleSurvey.clientAddresses(member).stream())
+                        .flatMap(member -> MemberAddresses.listed(member).stream())
                         .anyMatch(own -> addresses.stream().anyMatch(address -> Hosts.areSame(own, address))))
                 .flatMap(config -> LocalConfigs.clientAddresses(config).stream().limit(1))
                 .toList();
+    }
+
+    /// The other servers of this machine in the ensemble of `server`. Their lines need not name client ports.
+    static List<ServerAddress> neighborsOf(ServerAddress server, boolean tls) {
+        List<ServerConfig> running = LocalConfigs.running().stream()
+                .filter(config -> !config.membership().standalone())
+                .toList();
+        return running.stream()
+                .filter(own -> listensAt(own, server))
+                .flatMap(own -> running.stream()
+                        .filter(other -> !listensAt(other, server)
+                                && EnsembleSurvey.areOneEnsemble(
+                                        own.membership().configurations().current(),
+                                        other.membership().configurations().current())))
+                .flatMap(other -> LocalConfigs.clientAddress(other, tls).stream())
+                .toList();
+    }
+
+    /// The directories of one of these servers that runs on this machine. Prefers the leader, which has all txns.
+    public static Optional<ConfiguredServer> filesOf(Discovery found) {
+        List<RunningServer> local = found.replies().stream()
+                .filter(server -> server.isServing()
+                        && Hosts.isThisMachine(server.address().host()))
+                .sorted(Comparator.comparing(server -> !server.ordersWrites()))
+                .toList();
+        List<ServerConfig> running = local.isEmpty() ? List.of() : LocalConfigs.running();
+        return local.stream()
+                .flatMap(server -> running.stream()
+                        .filter(config -> listensAt(config, server.address()))
+                        .map(config -> ConfiguredServer.of(
+                                config.directories().data(),
+                                config.directories().log())))
+                .findFirst();
     }
 
     static boolean listensAt(ServerConfig config, ServerAddress address) {

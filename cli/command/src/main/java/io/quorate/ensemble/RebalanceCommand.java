@@ -1,11 +1,12 @@
 package io.quorate.ensemble;
 
+import io.quorate.admin.Fields;
 import io.quorate.client.ServerAddress;
 import io.quorate.command.ClientConfiguration;
-import io.quorate.command.ClientOption;
 import io.quorate.command.CommandException;
-import io.quorate.command.ServerOption;
 import io.quorate.command.Subcommand;
+import io.quorate.installation.EnsembleOptions;
+import io.quorate.installation.EnsembleTarget;
 import io.quorate.installation.LocalConfigs;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.client.ShedStep;
@@ -34,10 +35,7 @@ import picocli.CommandLine.Option;
         })
 public final class RebalanceCommand extends Subcommand {
     @Mixin
-    private ServerOption servers = new ServerOption();
-
-    @Mixin
-    private ClientOption client = new ClientOption();
+    private EnsembleOptions ensemble = new EnsembleOptions();
 
     @Option(
             names = "--all",
@@ -61,13 +59,10 @@ public final class RebalanceCommand extends Subcommand {
             description = "The token of those admin ports, if they share one.")
     private @Nullable Path tokenFile;
 
-    @Option(
-            names = "--auth",
-            paramLabel = "USER:PASSWORD",
-            description =
-                    "An identity for ACLs, with the scheme digest (default: QUORATE_AUTH, which ps does not show).")
-    private @Nullable String auth;
+    @Option(names = "--json", description = "Print only the result, as one line of JSON.")
+    private boolean json;
 
+    private final List<String> steps = new ArrayList<>();
     private final Rebalance.Pause pause;
 
     public RebalanceCommand() {
@@ -80,20 +75,38 @@ public final class RebalanceCommand extends Subcommand {
 
     @Override
     protected int run() throws InterruptedException {
+        int exitCode = rebalance();
+        if (json) {
+            sayJson(new Fields().with("balanced", exitCode == 0).with("steps", steps));
+        }
+        return exitCode;
+    }
+
+    private void tell(String line) {
+        if (json) {
+            steps.add(line);
+        } else {
+            say(line);
+            out().flush();
+        }
+    }
+
+    private int rebalance() throws InterruptedException {
         blameArguments(true);
         if (rate < 1 || rate > ShedStep.MAX_COUNT) {
             throw new CommandException("--rate is " + rate + "; expected 1 to " + ShedStep.MAX_COUNT + ".");
         }
-        ClientConfiguration configuration = client.read();
-        ServerSessions sessions = new ServerSessions(configuration, auth);
-        List<ServerAddress> listed = servers.addresses();
+        EnsembleTarget named = ensemble.target();
+        ClientConfiguration configuration = named.client();
+        ServerSessions sessions = new ServerSessions(named);
+        List<ServerAddress> listed = Discovery.entryPoints(named);
         List<AdminPort> ports = admins.stream().map(AdminPort::parse).toList();
         blameArguments(false);
 
         EnsembleSurvey survey = EnsembleSurvey.of(listed, null, sessions);
         Optional<Contact> standalone = survey.standalone(null);
         if (standalone.isPresent()) {
-            say(standalone.get().address() + " is standalone: its clients have no other server.");
+            tell(standalone.get().address() + " is standalone: its clients have no other server.");
             return 0;
         }
         Function<AdminPort, AdminClient> connector = port -> new AdminClient(
@@ -111,7 +124,7 @@ public final class RebalanceCommand extends Subcommand {
             if (observers.isEmpty()) {
                 return evenOut("", voters) ? 0 : 1;
             }
-            say("Voters and observers are evened out separately, as clients often know only one kind.");
+            tell("Voters and observers are evened out separately, as clients often know only one kind.");
             boolean votersEven = evenOut("[voters] ", voters);
             return evenOut("[observers] ", observers) && votersEven ? 0 : 1;
         } finally {
@@ -121,10 +134,7 @@ public final class RebalanceCommand extends Subcommand {
     }
 
     private boolean evenOut(String prefix, List<ShedTarget> group) throws InterruptedException {
-        var rebalance = new Rebalance(group, line -> {
-            say(prefix + line);
-            out().flush();
-        });
+        var rebalance = new Rebalance(group, line -> tell(prefix + line));
         return rebalance.run(rate, pause);
     }
 

@@ -1,7 +1,6 @@
 package io.quorate.ensemble;
 
 import io.quorate.command.CommandException;
-import io.quorate.command.ConfigOption;
 import io.quorate.command.PrintableText;
 import io.quorate.command.Subcommand;
 import io.quorate.installation.ConfiguredServer;
@@ -20,7 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /// `quorate reload`. The server judges the file, as only it knows its system properties and what is in effect.
 @Command(
@@ -38,12 +37,14 @@ public final class ReloadCommand extends Subcommand {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    @Mixin
-    private ConfigOption config = new ConfigOption();
+    @Option(
+            names = {"--config", "-c"},
+            paramLabel = "ZOO_CFG",
+            description = "The configuration of a server.")
+    private @Nullable Path named;
 
     @Override
     protected int run() throws InterruptedException {
-        Path named = config.file();
         Collection<Path> files =
                 named == null ? ServerProcessFinder.configFiles().keySet() : List.of(named);
         if (files.isEmpty()) {

@@ -1,13 +1,17 @@
 package io.quorate.ensemble;
 
 import io.quorate.client.Chroot;
+import io.quorate.client.Client;
 import io.quorate.client.ClientSettings;
 import io.quorate.client.ConnectString;
+import io.quorate.client.ConnectionState;
+import io.quorate.client.RequestException;
 import io.quorate.client.Sasl;
 import io.quorate.client.ServerAddress;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.CommandException;
 import io.quorate.command.Credentials;
+import io.quorate.installation.EnsembleTarget;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.util.List;
@@ -31,6 +35,33 @@ public record ServerSessions(
                 Optional.ofNullable(configuration.credentials(auth))
                         .map(Credentials::parse)
                         .orElse(null));
+    }
+
+    public ServerSessions(EnsembleTarget target) {
+        this(target.client(), target.auth());
+    }
+
+    /// Blocks until a session is open, and logged in.
+    ///
+    /// @throws CommandException if that fails
+    public Client open(ClientSettings settings) throws InterruptedException {
+        Client client = Client.open(settings, ignored -> {});
+        try {
+            ConnectionState state = client.awaitConnected(TIMEOUT_MILLIS);
+            if (!state.isConnected()) {
+                throw new CommandException(
+                        state == ConnectionState.AUTH_FAILED
+                                ? "The server rejects the login. Check the credentials in the client configuration."
+                                : "No server opens a session: " + client.unanswered());
+            }
+            if (credentials != null) {
+                Client.await(credentials.sendWith(client));
+            }
+            return client;
+        } catch (CommandException | RequestException e) {
+            client.close();
+            throw new CommandException(String.valueOf(e.getMessage()));
+        }
     }
 
     /// Uses TLS only if four-letter words do.

@@ -1,9 +1,15 @@
 package io.quorate.history;
 
 import io.quorate.admin.Fields;
-import io.quorate.command.DataDirectoryOptions;
+import io.quorate.backup.StoredHistory;
+import io.quorate.command.PointInTime;
 import io.quorate.command.PrintableText;
+import io.quorate.command.Progress;
 import io.quorate.command.Subcommand;
+import io.quorate.installation.DataDirectoryOptions;
+import io.quorate.model.SessionId;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.shell.format.JsonLine;
 import io.quorate.storage.inspection.Inspection;
 import io.quorate.storage.inspection.ZnodeChange;
@@ -11,11 +17,13 @@ import io.quorate.storage.inspection.ZnodeChangeReader;
 import io.quorate.storage.log.LogFile;
 import io.quorate.storage.snapshot.SnapshotFile;
 import io.quorate.subtree.ZnodePaths;
+import io.quorate.tree.Tree;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -28,7 +36,8 @@ import picocli.CommandLine.Parameters;
         name = "history",
         description = {
             "Prints who created, changed and deleted a znode, when, and its data before and after.",
-            "It reads the log of one server, Quorate's or Apache's, running or stopped. Purged log files are missing."
+            "It reads the log of one server, Quorate's or Apache's, running or stopped. Purged log files are missing.",
+            "--data also takes a backup: " + StoredHistory.KINDS + "."
         })
 public final class HistoryCommand extends Subcommand {
     @Mixin
@@ -43,6 +52,7 @@ public final class HistoryCommand extends Subcommand {
     @Option(names = "--json", description = "Print each change as a JSON object on one line.")
     private boolean json;
 
+    private final Inspection files = Inspection.local();
     private boolean found;
 
     @Override
@@ -51,29 +61,83 @@ public final class HistoryCommand extends Subcommand {
         if (!wanted.startsWith("/")) {
             return fail(2, "'" + path + "' is not a path of a znode: paths begin with /.");
         }
-        Inspection files = Inspection.local();
         Predicate<String> concerns = below ? other -> ZnodePaths.isWithin(other, wanted) : wanted::equals;
-        ZnodeChangeReader changes = new ZnodeChangeReader(concerns, change -> {
-            found = true;
-            say(json ? json(change) : PrintableText.of(ZnodeChangeText.line(change)));
-        });
-        List<LogFile> logs = LogFile.in(files.disk(), place.logs(commandLine()));
-        if (!logs.isEmpty()) {
-            // A snapshot that is old enough has what existed before the log begins.
-            Optional<SnapshotFile> snapshot = files.newestSnapshot(
-                    place.snapshots(commandLine()), logs.getFirst().first());
-            if (snapshot.isPresent()) {
-                try {
-                    snapshot.get().read(files.disk(), files.maxRecordBytes(), changes);
-                } catch (NoSuchFileException ignored) {
-                    // Purged since it was listed: the data before the first change is unknown.
+        Path named = place.named().orElse(null);
+        if (named != null && (Files.isRegularFile(named) || StoredHistory.isArchive(named))) {
+            StoredHistory history = StoredHistory.at(named, place.namedLog().orElse(null));
+            Zxid end = null;
+            for (StoredHistory.Part part : history.parts()) {
+                if (end != null && part.base() != null && !part.base().zxid().equals(end)) {
+                    warn("The changes between " + end + " and " + part.base().zxid() + " are in a gap of the backup.");
                 }
+                end = part.last();
+                print(part.base(), part.logs(), part.last(), concerns);
             }
+            if (!found) {
+                printLastChanges(history, concerns);
+            }
+        } else {
+            List<LogFile> logs = LogFile.in(files.disk(), place.logs(commandLine()));
+            if (logs.isEmpty()) {
+                warn("There is no txn log in " + place.logs(commandLine())
+                        + ". If the server has a dataLogDir, name it with --log.");
+            }
+            // A snapshot that is old enough has what existed before the log begins.
+            SnapshotFile base = logs.isEmpty()
+                    ? null
+                    : files.newestSnapshot(
+                                    place.snapshots(commandLine()),
+                                    logs.getFirst().first())
+                            .orElse(null);
+            print(base, logs, new Zxid(Long.MAX_VALUE), concerns);
+        }
+        return found ? 0 : fail(1, "The log that is left does not tell of " + wanted + ".");
+    }
+
+    private void print(@Nullable SnapshotFile base, List<LogFile> logs, Zxid last, Predicate<String> concerns)
+            throws IOException {
+        ZnodeChangeReader changes = new ZnodeChangeReader(concerns, change -> {
+            if (change.header().zxid().isAtMost(last)) {
+                print(change);
+            }
+        });
+        try {
+            if (base != null && !logs.isEmpty()) {
+                base.read(files.disk(), files.maxRecordBytes(), changes);
+            }
+        } catch (NoSuchFileException ignored) {
+            // Purged since it was listed: the data before the first change is unknown.
         }
         for (LogFile log : logs) {
             changes.addAll(files, log).ifPresent(this::warn);
         }
-        return found ? 0 : fail(1, "The log that is left does not tell of " + wanted + ".");
+    }
+
+    /// Without txns, a znode's stat still tells when its data was written.
+    private void printLastChanges(StoredHistory history, Predicate<String> concerns) throws IOException {
+        Tree tree;
+        try (Progress progress = Progress.onTerminal()) {
+            tree = history.stateAt(PointInTime.END, progress).tree();
+        }
+        tree.znodes().forEachRemaining(znode -> {
+            String own = znode.path().isEmpty() ? "/" : znode.path();
+            var stat = znode.stat();
+            if (concerns.test(own)) {
+                print(new ZnodeChange(
+                        new TxnHeader(SessionId.NONE, 0, new Zxid(stat.mzxid()), stat.mtime()),
+                        own,
+                        stat.version() == 0 ? ZnodeChange.Kind.CREATED : ZnodeChange.Kind.DATA_CHANGED,
+                        null,
+                        znode.data(),
+                        null,
+                        "from a snapshot, which does not name the session"));
+            }
+        });
+    }
+
+    private void print(ZnodeChange change) {
+        found = true;
+        say(json ? json(change) : PrintableText.of(ZnodeChangeText.line(change)));
     }
 
     private static String json(ZnodeChange change) {

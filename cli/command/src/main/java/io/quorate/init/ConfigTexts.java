@@ -37,7 +37,7 @@ final class ConfigTexts {
                 # Enable this once the ensemble runs: servers that have lost their disks then never begin a new history.
                 #db.autocreate=false
 
-                # The members at the first start. Change them with reconfig, which writes to reconfigDirectory.
+                # The members at the first start. Change them with quorate members, which writes to reconfigDirectory.
                 %s
                 reconfigEnabled=true
                 reconfigDirectory=%3$s
@@ -117,7 +117,7 @@ final class ConfigTexts {
         String file = settings.configDirectory(self) + "/" + CLIENT_CONFIGURATION;
         return !settings.secure() ? heap : heap + """
 
-                # For zkServer.sh status, as the only client port requires TLS.
+                # For quorate and zkServer.sh status, as the only client port requires TLS.
                 [ -n "${%1$s:-}" ] || export %1$s=%2$s
                 """.formatted(ClientConfiguration.VARIABLE, quoted(file));
     }

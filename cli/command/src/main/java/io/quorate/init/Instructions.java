@@ -61,7 +61,7 @@ record Instructions(Path root, Settings settings, Instant now) {
         }
         lines.addAll(installation(List.of(host)));
         lines.add("When it runs, make it a member:");
-        lines.add(command("shell reconfig -add " + quoted(settings.serverLine(host, true))));
+        lines.add(command("members add " + host.id() + " " + host.name()));
         if (hosts % 2 == 0) {
             lines.add(hosts + " servers survive no more failures than " + (hosts - 1) + ": add or remove one more.");
         }

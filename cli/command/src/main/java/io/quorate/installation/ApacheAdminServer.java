@@ -3,8 +3,10 @@ package io.quorate.installation;
 import io.quorate.client.ServerAddress;
 import io.quorate.probe.RunningServer;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -68,7 +70,7 @@ public final class ApacheAdminServer {
                 : "";
     }
 
-    /// The headers and body of the reply to a command; empty if there is none.
+    /// The header `Date` and the body of the reply to a command; empty if there is none.
     public static String get(RunningServer server, List<ConfiguredServer> configurations, String command) {
         if (ReportedAdminPort.isKnown(server) || (server.isQuorate() && configurations.isEmpty())) {
             return ReportedAdminPort.of(server)
@@ -84,13 +86,21 @@ public final class ApacheAdminServer {
     }
 
     private static String get(String host, int port, String path) {
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(host, port), CONNECT_MILLIS);
-            socket.setSoTimeout(ANSWER_MILLIS);
-            socket.getOutputStream()
-                    .write(("GET " + path + " HTTP/1.0\r\nHost: " + host + "\r\n\r\n")
-                            .getBytes(StandardCharsets.US_ASCII));
-            return new String(socket.getInputStream().readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1);
+        try {
+            var http = (HttpURLConnection) URI.create("http://" + new ServerAddress(host, port) + path)
+                    .toURL()
+                    .openConnection(Proxy.NO_PROXY);
+            http.setConnectTimeout(CONNECT_MILLIS);
+            http.setReadTimeout(ANSWER_MILLIS);
+            http.setInstanceFollowRedirects(false);
+            try (InputStream body =
+                    http.getResponseCode() < 400 ? http.getInputStream() : InputStream.nullInputStream()) {
+                String date = http.getHeaderField("Date");
+                return (date == null ? "" : "Date: " + date + "\r\n")
+                        + new String(body.readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1);
+            } finally {
+                http.disconnect();
+            }
         } catch (IOException | IllegalArgumentException ignored) {
             // The port may be disabled or restricted.
             return "";

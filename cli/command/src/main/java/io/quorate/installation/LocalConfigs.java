@@ -78,6 +78,12 @@ public final class LocalConfigs {
         return addresses;
     }
 
+    /// The one that fits a client with or without TLS.
+    public static Optional<ServerAddress> clientAddress(ServerConfig config, boolean tls) {
+        List<ServerAddress> addresses = clientAddresses(config);
+        return (tls ? addresses.reversed() : addresses).stream().findFirst();
+    }
+
     /// @param host on which a server of this machine listens; null for all addresses
     public static ServerAddress address(@Nullable String host, int port) {
         return new ServerAddress(host == null || Hosts.isWildcard(host) ? "localhost" : host, port);

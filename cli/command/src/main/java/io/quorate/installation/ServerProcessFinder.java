@@ -171,8 +171,12 @@ public final class ServerProcessFinder {
 
     /// The zoo.cfg of each server process that this user can see, with a process that uses it.
     public static SortedMap<Path, ProcessHandle> configFiles() {
+        return configFiles(ProcessHandle.allProcesses());
+    }
+
+    static SortedMap<Path, ProcessHandle> configFiles(Stream<ProcessHandle> processes) {
         SortedMap<Path, ProcessHandle> files = new TreeMap<>();
-        ProcessHandle.allProcesses().forEach(process -> {
+        processes.forEach(process -> {
             List<String> arguments = arguments(process);
             if (arguments.size() >= 2 && namesMainClass(arguments.get(arguments.size() - 2))) {
                 try {

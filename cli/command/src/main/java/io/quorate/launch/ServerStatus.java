@@ -1,5 +1,6 @@
 package io.quorate.launch;
 
+import io.quorate.conditions.ObservedState;
 import io.quorate.model.Zxid;
 import io.quorate.probe.ClosedException;
 import io.quorate.probe.RunningServer;
@@ -59,41 +60,29 @@ record ServerStatus(State state, OptionalLong epoch, Optional<Zxid> zxid, Option
     }
 
     static ServerStatus of(RunningServer server) {
-        if (server.refuses()) {
-            return of(State.REFUSED, server.silence());
-        }
-        if (server.closesConnections()) {
-            return of(State.UNKNOWN, ClosedException.REASON);
-        }
-        if (!server.answersAtAll()) {
-            return of(State.DOWN, server.silence().toLowerCase(Locale.ROOT));
-        }
-        if (!server.allows("srvr")) {
-            return of(State.UNKNOWN, "srvr is not in its 4lw.commands.whitelist");
-        }
-        if (server.isLooking()) {
-            return of(State.LOOKING, "");
-        }
-        if (!server.isServing()) {
-            return of(State.UNKNOWN, server.reply("srvr").lines().findFirst().orElse(""));
-        }
+        return switch (ObservedState.of(server)) {
+            case LEADER, DEDICATED_LEADER -> serving(State.LEADING, server);
+            case FOLLOWER -> serving(State.FOLLOWING, server);
+            case OBSERVER -> serving(State.OBSERVING, server);
+            case STANDALONE -> serving(State.STANDALONE, server);
+            case READ_ONLY -> serving(State.READ_ONLY, server);
+            case LOOKING -> of(State.LOOKING, "");
+            case REFUSES_TLS -> of(State.REFUSED, server.silence());
+            case CLOSES_CONNECTIONS -> of(State.UNKNOWN, ClosedException.REASON);
+            case NOT_WHITELISTED -> of(State.UNKNOWN, "srvr is not in its 4lw.commands.whitelist");
+            case UNRECOGNIZED ->
+                of(State.UNKNOWN, server.reply("srvr").lines().findFirst().orElse(""));
+            case TIMED_OUT, DOWN -> of(State.DOWN, server.silence().toLowerCase(Locale.ROOT));
+        };
+    }
+
+    private static ServerStatus serving(State state, RunningServer server) {
         OptionalLong open = server.connections();
         return new ServerStatus(
-                state(server.mode().orElse("")),
+                state,
                 OptionalLong.empty(),
                 server.zxid(),
                 open.isPresent() ? OptionalLong.of(Math.max(0, open.getAsLong() - 1)) : open,
                 server.version().orElse(""));
-    }
-
-    private static State state(String mode) {
-        return switch (mode) {
-            case "leader" -> State.LEADING;
-            case "follower" -> State.FOLLOWING;
-            case "observer" -> State.OBSERVING;
-            case "standalone" -> State.STANDALONE;
-            case "read-only" -> State.READ_ONLY;
-            default -> State.UNKNOWN;
-        };
     }
 }

@@ -10,18 +10,23 @@ import org.jspecify.annotations.Nullable;
 /// The status of servers as a text table that fits a width.
 record ServerTable(int width, boolean colours) {
     /// Columns that are omitted on a narrow terminal, in this order.
-    private static final List<Integer> OPTIONAL_COLUMNS = List.of(6, 5, 3, 4);
+    private static final List<Integer> OPTIONAL_COLUMNS = List.of(8, 5, 3, 4);
 
     private static final List<String> TITLES =
-            List.of("server", "address", "state", "epoch", "last zxid", "connections", "");
+            List.of("server", "address", "state", "epoch", "last zxid", "connections", "id", "host", "");
     private static final int STATE_COLUMN = 2;
     private static final int EPOCH_COLUMN = 3;
     private static final String GAP = "  ";
 
     /// One line of the table.
     ///
-    /// @param name the server's id; empty if only its address is known
-    record Row(String name, String address, ServerStatus status) {
+    /// @param name the id of a server of `up`, or else empty
+    /// @param id and `host` come last, as scripts read the columns of `status` by position
+    record Row(String name, String address, ServerStatus status, String id, String host) {
+        Row(String name, String address, ServerStatus status) {
+            this(name, address, status, "", "");
+        }
+
         private List<String> cells() {
             return List.of(
                     name,
@@ -30,6 +35,8 @@ record ServerTable(int width, boolean colours) {
                     cell(status.epoch()),
                     status.zxid().map(Zxid::toString).orElse("-"),
                     cell(status.connections()),
+                    id,
+                    host,
                     status.remark());
         }
 

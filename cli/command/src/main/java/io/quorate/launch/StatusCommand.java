@@ -3,22 +3,26 @@ package io.quorate.launch;
 import io.quorate.admin.conditions.ConditionJson;
 import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.client.ServerAddress;
-import io.quorate.command.ClientOption;
 import io.quorate.command.CommandException;
 import io.quorate.command.PrintableText;
-import io.quorate.command.ServerOption;
+import io.quorate.command.Sentences;
 import io.quorate.command.Subcommand;
 import io.quorate.conditions.ConditionQuery;
 import io.quorate.conditions.DedicatedLeader;
+import io.quorate.ensemble.Discovery;
+import io.quorate.ensemble.FoundServer;
 import io.quorate.ensemble.ServerName;
 import io.quorate.ensemble.ServerSessions;
 import io.quorate.ensemble.StopCheck;
+import io.quorate.installation.EnsembleOptions;
+import io.quorate.installation.EnsembleTarget;
 import io.quorate.model.Zxid;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import io.quorate.runtime.failover.StopVerdict;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -46,17 +50,14 @@ public final class StatusCommand extends Subcommand {
     private static final long ROUND_MILLIS = 300;
 
     @Mixin
-    private ServerOption servers = new ServerOption();
-
-    @Mixin
-    private ClientOption client = new ClientOption();
+    private EnsembleOptions ensemble = new EnsembleOptions();
 
     @Option(
             names = "--all",
             description = "Return 1 also if a server does not serve clients, or is behind, or if any voter is missing.")
     private boolean all;
 
-    @Option(names = "--json", description = "Print each server, or the answer, as a JSON object on one line.")
+    @Option(names = "--json", description = "Print each named server, or the answer, as a JSON object on one line.")
     private boolean json;
 
     @Option(
@@ -81,16 +82,28 @@ public final class StatusCommand extends Subcommand {
         if (waitSeconds != null) {
             throw new CommandException("--wait needs --can-stop SERVER.");
         }
-        List<ServerAddress> addresses = servers.addresses();
-        Probe probe = client.read().probe();
-        List<RunningServer> replies = ask(addresses, probe);
-        print(replies);
-        RunningServer.obstacles(replies).forEach(this::warn);
-        boolean decided = replies.stream().anyMatch(RunningServer::ordersWrites);
+        EnsembleTarget target = ensemble.target();
+        Probe probe = target.client().probe();
+        Discovery found = Discovery.of(target);
+        print(found);
+        RunningServer.obstacles(found.replies()).forEach(this::warn);
+        List<ServerAddress> addresses = found.withinReach().addresses();
+        List<RunningServer> replies = found.withinReach().replies();
+        // A member that the user has not named may lead behind a firewall.
+        boolean hasHiddenLeader = replies.size() < found.servers().size()
+                && replies.stream().allMatch(server -> server.is("follower") || server.is("observer"));
+        boolean decided = hasHiddenLeader || replies.stream().anyMatch(RunningServer::ordersWrites);
         if (!decided && !json) {
             printAdvice(replies, probe);
         } else if (!json) {
             printAdvice(replies.stream().filter(RunningServer::isLooking).toList(), ConditionKind.REJOINING, probe);
+        }
+        List<FoundServer> unconfirmed = all ? found.unconfirmedVoters(probe) : List.of();
+        if (decided && !unconfirmed.isEmpty()) {
+            return fail(
+                    1,
+                    "These voters do not reply, and no leader confirms them: "
+                            + Sentences.list(unconfirmed.stream().map(FoundServer::address)) + ".");
         }
         return decided && (!all || areSynchronized(addresses, probe, replies)) ? 0 : 1;
     }
@@ -125,25 +138,37 @@ public final class StatusCommand extends Subcommand {
         if (seconds < 0) {
             throw new CommandException("--wait is " + seconds + "; expected 0 or more seconds.");
         }
+        EnsembleTarget target = ensemble.target();
         StopCheck check = StopCheck.await(
-                servers.addresses(),
+                Discovery.entryPoints(target),
                 name,
-                new ServerSessions(client.read(), null),
+                new ServerSessions(target),
                 Duration.ofSeconds(seconds),
                 first -> warn(first.sentence() + " Waiting up to " + seconds + " s."));
         say(json ? StatusJson.line(check) : check.sentence());
         return check.answer() == StopVerdict.Answer.YES ? 0 : 1;
     }
 
-    private void print(List<RunningServer> replies) {
+    private void print(Discovery found) {
         if (json) {
-            Zxid highest = RunningServer.highestZxid(replies);
-            replies.forEach(server -> say(StatusJson.line(server, highest)));
-        } else {
-            List<ServerTable.Row> rows = replies.stream()
-                    .map(server -> new ServerTable.Row("", server.name(), ServerStatus.of(server)))
-                    .toList();
-            new ServerTable(WIDTH, false).lines(rows).forEach(this::say);
+            StatusJson.lines(found).forEach(this::say);
+            return;
+        }
+        List<ServerTable.Row> rows = found.servers().stream()
+                .map(one -> new ServerTable.Row(
+                        "",
+                        one.server().name(),
+                        ServerStatus.of(one.server()),
+                        Objects.toString(one.id(), ""),
+                        found.isOutside(one)
+                                ? "(removed, or not added yet)"
+                                : found.hostOf(one.id()).orElse("")))
+                .toList();
+        new ServerTable(WIDTH, false).lines(rows).forEach(this::say);
+        if (!found.notFound().isEmpty()) {
+            out().flush();
+            warn("No client port is known for " + Sentences.servers(found.notFound())
+                    + ". Name all servers in --server.");
         }
     }
 

@@ -1,20 +1,44 @@
 package io.quorate.launch;
 
 import io.quorate.admin.Fields;
+import io.quorate.ensemble.Discovery;
+import io.quorate.ensemble.FoundServer;
 import io.quorate.ensemble.StopCheck;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.probe.RunningServer;
 import io.quorate.runtime.failover.StopVerdict.Answer;
 import io.quorate.shell.format.JsonLine;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 
 /// The output of `status` as JSON objects of one line each, for programs.
 final class StatusJson {
     private StatusJson() {}
 
+    /// Programs expect one line for each named server, so the first line has the other members.
+    static List<String> lines(Discovery found) {
+        Zxid highest = RunningServer.highestZxid(found.replies());
+        List<Fields> named = new ArrayList<>();
+        List<Fields> others = new ArrayList<>();
+        for (FoundServer one : found.servers()) {
+            Fields json = fields(one.server(), highest);
+            if (one.id() != null) {
+                json.with("id", one.id().value())
+                        .with("host", found.hostOf(one.id()).orElse(null))
+                        .with("removed", found.isOutside(one));
+            }
+            (one.isNamed() ? named : others).add(json);
+        }
+        if (!others.isEmpty()) {
+            named.getFirst().with("other_members", others);
+        }
+        return named.stream().map(JsonLine::of).toList();
+    }
+
     /// @param highest the highest zxid of all servers
-    static String line(RunningServer server, Zxid highest) {
+    static Fields fields(RunningServer server, Zxid highest) {
         ServerStatus status = ServerStatus.of(server);
         Fields json = new Fields()
                 .with("server", server.name())
@@ -27,7 +51,7 @@ final class StatusJson {
         if (!status.remark().isEmpty()) {
             json.with(server.isServing() ? "version" : "reason", status.remark());
         }
-        return JsonLine.of(json);
+        return json;
     }
 
     /// With the fields of the HTTP route `/can-stop`.

@@ -8,10 +8,12 @@ import io.quorate.client.Lock;
 import io.quorate.client.RequestException;
 import io.quorate.client.ZnodePath;
 import io.quorate.command.ClientConfiguration;
-import io.quorate.command.ClientOption;
 import io.quorate.command.Credentials;
 import io.quorate.command.ServerOption;
 import io.quorate.command.Subcommand;
+import io.quorate.ensemble.Discovery;
+import io.quorate.installation.EnsembleOptions;
+import io.quorate.installation.EnsembleTarget;
 import io.quorate.shell.format.FailureText;
 import java.io.IOException;
 import java.time.Duration;
@@ -57,7 +59,7 @@ public final class LockCommand extends Subcommand {
     private static final Duration NO_LIMIT = Duration.ofNanos(Long.MAX_VALUE);
 
     @Mixin
-    private ServerOption servers = new ServerOption();
+    private EnsembleOptions ensemble = new EnsembleOptions();
 
     @Option(
             names = {"--wait", "-w"},
@@ -86,15 +88,7 @@ public final class LockCommand extends Subcommand {
                     + " The server limits it.")
     private int sessionSeconds;
 
-    @Option(
-            names = "--auth",
-            paramLabel = "USER:PASSWORD",
-            description =
-                    "An identity for ACLs, with the scheme digest (default: QUORATE_AUTH, which ps does not show).")
     private String credentials = "";
-
-    @Mixin
-    private ClientOption clientOption = new ClientOption();
 
     @Option(
             names = {"--quiet", "-q"},
@@ -108,17 +102,18 @@ public final class LockCommand extends Subcommand {
     private List<String> command = List.of();
 
     @Override
-    protected int run() {
+    protected int run() throws InterruptedException {
         blameArguments(true);
-        ClientConfiguration configuration = clientOption.read();
-        credentials = Objects.requireNonNullElse(configuration.credentials(credentials), "");
+        EnsembleTarget target = ensemble.target();
+        ClientConfiguration configuration = target.client();
+        credentials = Objects.requireNonNullElse(configuration.credentials(target.auth()), "");
         String wrong = wrong();
         if (wrong != null) {
             return fail(INVALID, wrong);
         }
         ClientSettings settings = configuration
                 .sessions()
-                .apply(ClientSettings.of(servers.connectString())
+                .apply(ClientSettings.of(ServerOption.connectString(Discovery.connectString(target, true)))
                         .withSessionTimeout(Duration.ofSeconds(sessionSeconds)));
         try {
             return connectAndRun(settings);

@@ -1,13 +1,15 @@
 package io.quorate.migrate;
 
+import io.quorate.admin.Fields;
 import io.quorate.command.ClientConfiguration;
-import io.quorate.command.ClientOption;
 import io.quorate.command.CommandException;
 import io.quorate.command.ServerLogging;
-import io.quorate.command.ServerOption;
 import io.quorate.command.Subcommand;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.doctor.findings.FindingsReport;
+import io.quorate.ensemble.Discovery;
+import io.quorate.installation.EnsembleOptions;
+import io.quorate.installation.EnsembleTarget;
 import io.quorate.migrate.MigrationPlan.Planned;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
@@ -58,14 +60,8 @@ public final class MigrateCommand extends Subcommand {
             description = "With --local: the directory of Apache ZooKeeper or of Kafka 3, to go back.")
     private @Nullable Path apache;
 
-    @Option(
-            names = {"--server", "-s"},
-            paramLabel = "HOST:PORT[,...]",
-            description = "All servers, in place of a plan.")
-    private @Nullable String servers;
-
     @Mixin
-    private ClientOption client = new ClientOption();
+    private EnsembleOptions options = new EnsembleOptions();
 
     @Option(
             names = "--stop",
@@ -119,6 +115,9 @@ public final class MigrateCommand extends Subcommand {
                             + " each zoo.cfg, or that of the running server).")
     private @Nullable Integer heap;
 
+    @Option(names = "--json", description = "With --check: print the findings as one line of JSON.")
+    private boolean json;
+
     @Override
     protected int run() throws InterruptedException {
         blameArguments(true);
@@ -127,7 +126,10 @@ public final class MigrateCommand extends Subcommand {
             if (heap != null && heap <= 0) {
                 throw new CommandException("--heap is " + heap + "; expected a number of megabytes, at least 1.");
             }
-            ClientConfiguration configuration = client.read();
+            if (json && !check) {
+                throw new CommandException("--json needs --check.");
+            }
+            ClientConfiguration configuration = options.target().client();
             Probe probe = configuration.probe();
             MigrationPlan plan = plan(probe);
             if (draft) {
@@ -150,8 +152,11 @@ public final class MigrateCommand extends Subcommand {
                 throw new CommandException(file + " is not a file.");
             }
         }
-        if (servers != null) {
-            return PlanDraft.plan(ServerOption.parse(servers), files, commands(), probe);
+        if (options.namesServers() || (files.isEmpty() && !local && (check || draft || stop != null))) {
+            EnsembleTarget target = options.target();
+            // Several files belong to the servers in their order.
+            return PlanDraft.plan(
+                    files.size() > 1 ? target.addresses() : Discovery.of(target).addresses(), files, commands(), probe);
         }
         if (local && !files.isEmpty()) {
             return LocalPlan.of(files, apache, probe.requiresTls());
@@ -181,6 +186,14 @@ public final class MigrateCommand extends Subcommand {
         var migration = new Migration(plan, configuration, probe, direction, progress, pace, this::say);
         EnsembleStatus ensemble = EnsembleStatus.ask(plan, probe);
         List<Planned> remaining = migration.remaining(ensemble);
+        if (json) {
+            Findings findings = examine(migration, ensemble);
+            sayJson(new Fields()
+                    .with("ready", !findings.hasErrors())
+                    .with("remaining", remaining.stream().map(Planned::id).toList())
+                    .with("findings", FindingsReport.fields(findings)));
+            return findings.hasErrors() ? 1 : 0;
+        }
         say(plan.servers().size() + " servers, " + remaining.size() + " of them to be replaced by " + direction.toName()
                 + ensemble.leader()
                         .map(leader -> "; " + leader.name() + " leads")
@@ -225,20 +238,25 @@ public final class MigrateCommand extends Subcommand {
             complaint.ifPresent(this::say);
             return complaint.isEmpty();
         }
-        OptionalLong heapBytes = heap == null ? OptionalLong.empty() : OptionalLong.of((long) heap << 20);
-        Findings findings = new Findings();
-        new PreflightCheck(migration.plan(), direction(), ensemble, findings).examine(migration.client(), heapBytes);
+        Findings findings = examine(migration, ensemble);
         say("");
         FindingsReport.lines(findings).forEach(this::say);
         say("");
         return !findings.hasErrors();
     }
 
+    private Findings examine(Migration migration, EnsembleStatus ensemble) throws IOException, InterruptedException {
+        OptionalLong heapBytes = heap == null ? OptionalLong.empty() : OptionalLong.of((long) heap << 20);
+        Findings findings = new Findings();
+        new PreflightCheck(migration.plan(), direction(), ensemble, findings).examine(migration.client(), heapBytes);
+        return findings;
+    }
+
     private Path stateFile() {
         if (state != null) {
             return state;
         }
-        return servers != null || local || files.isEmpty()
+        return options.namesServers() || local || files.isEmpty()
                 ? Path.of("quorate-migrate.state")
                 : files.getFirst().resolveSibling(files.getFirst().getFileName() + ".state");
     }

@@ -2,11 +2,13 @@ package io.quorate.recover;
 
 import io.quorate.client.ServerAddress;
 import io.quorate.command.CommandException;
+import io.quorate.command.ConfigOption;
 import io.quorate.command.LocalFiles;
 import io.quorate.command.Progress;
 import io.quorate.command.ServerLogging;
 import io.quorate.command.Subcommand;
 import io.quorate.installation.ConfiguredServer;
+import io.quorate.installation.Installation;
 import io.quorate.installation.LocalConfigs;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
@@ -29,6 +31,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -42,8 +45,14 @@ import picocli.CommandLine.Parameters;
                     + " and asks before it changes anything."
         })
 public final class RecoverCommand extends Subcommand {
-    @Parameters(paramLabel = "ZOO_CFG", description = "The configuration of this stopped server.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "ZOO_CFG",
+            description = "The configuration of this stopped server, as with --config.")
     private Path file = Path.of("");
+
+    @Mixin
+    private ConfigOption configOption = new ConfigOption();
 
     @Option(
             names = "--keep-members",
@@ -75,6 +84,11 @@ public final class RecoverCommand extends Subcommand {
     @Override
     protected int run() throws InterruptedException {
         ServerLogging.turnOff();
+        if (file.toString().isEmpty()) {
+            file = Optional.ofNullable(configOption.file())
+                    .or(Installation::zooCfg)
+                    .orElseThrow(() -> new CommandException("Which server? quorate recover ZOO_CFG", INVALID));
+        }
         try {
             ConfiguredServer server = ConfiguredServer.read(file, null, null);
             ServerConfig config = server.config();

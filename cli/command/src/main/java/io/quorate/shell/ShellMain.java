@@ -98,8 +98,10 @@ public final class ShellMain {
             }
             ShellMain main = new ShellMain(options, shell);
             int code = switch (style) {
-                case ZOOKEEPER -> main.runAsZooKeepers(configuration.configuredCredentials());
-                case QUORATE -> main.runOwn(configuration.credentials(options.credentials()));
+                case ZOOKEEPER ->
+                    main.runAsZooKeepers(options.server(configuration), configuration.configuredCredentials());
+                case QUORATE ->
+                    main.runOwn(options.server(configuration), configuration.credentials(options.credentials()));
             };
             if (code != ExitCode.OK) {
                 main.explainRefusals();
@@ -117,12 +119,12 @@ public final class ShellMain {
         }
     }
 
-    private int runOwn(@Nullable String credentials) throws IOException, InterruptedException {
+    private int runOwn(String servers, @Nullable String credentials) throws IOException, InterruptedException {
         if (options.has(Option.RAW)) {
             shell.printRaw();
         }
         shell.waitFor(options.patience());
-        shell.expect(options.server());
+        shell.expect(servers);
         if (credentials != null) {
             shell.authenticateAs(credentials);
         }
@@ -140,11 +142,11 @@ public final class ShellMain {
         }
     }
 
-    private int runAsZooKeepers(@Nullable String credentials) throws IOException, InterruptedException {
+    private int runAsZooKeepers(String servers, @Nullable String credentials) throws IOException, InterruptedException {
         if (!options.wantsJson()) {
-            shell.out().println("Connecting to " + options.server());
+            shell.out().println("Connecting to " + servers);
         }
-        shell.connect(options.server());
+        shell.connect(servers);
         if (credentials != null) {
             // If the server rejects them, the session ends, which is an event.
             var unused = Credentials.parse(credentials).sendWith(shell.client());

@@ -1,6 +1,10 @@
 package io.quorate.shell;
 
+import io.quorate.command.ClientConfiguration;
 import io.quorate.command.CommandException;
+import io.quorate.command.ServerOption;
+import io.quorate.ensemble.Discovery;
+import io.quorate.installation.EnsembleTarget;
 import io.quorate.model.NearestName;
 import io.quorate.shell.session.ConnectTimeout;
 import io.quorate.shell.session.ShellStyle;
@@ -19,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// Parsed without picocli, which takes longer to load than a short command to run.
 final class ShellOptions {
     enum Option {
-        SERVER("-server --server", "host:port[,host:port...][/chroot]", "the ensemble's servers (localhost:2181)"),
+        SERVER("-server --server -s", "host:port[,host:port...][/chroot]", "the ensemble's servers (localhost:2181)"),
+        CONFIG("-c --config", "zoo.cfg", "connect to the server with this configuration"),
         AUTH("--auth", "user:password", "add this identity to the session, with the scheme digest"),
         CONNECT_TIMEOUT(
                 "--connect-timeout", "time", "how long to wait for a server: 10s, 500ms (5s, or until all refuse)"),
@@ -31,6 +36,7 @@ final class ShellOptions {
                 "certificates and credentials (or QUORATE_CLIENT_CONFIGURATION)"),
         WAIT("-waitforconnection --wait-for-connection", "", "wait for the connection, up to the session timeout"),
         OUTPUT("-o --output", "form", "text, or json: an object on each line, for programs (text)"),
+        JSON("--json", "", "the same as --output json"),
         RAW("--raw", "", "print data exactly as stored, without a line end"),
         HELP("-h -help --help", "", "print this help"),
         VERSION("--version", "", "print the version");
@@ -55,12 +61,9 @@ final class ShellOptions {
 
         boolean isIn(ShellStyle style) {
             return style == ShellStyle.QUORATE
-                    || !List.of(AUTH, CONNECT_TIMEOUT, RAW).contains(this);
+                    || !List.of(AUTH, CONFIG, CONNECT_TIMEOUT, JSON, RAW).contains(this);
         }
     }
-
-    static final String DEFAULT_SERVER = "localhost:2181";
-    static final String SERVER_VARIABLE = "QUORATE_SERVER";
 
     private final ShellStyle style;
     private final Map<String, String> environment;
@@ -164,9 +167,19 @@ final class ShellOptions {
         return new CommandException(what + " (--help shows all options and commands)");
     }
 
-    String server() {
-        String variable = style == ShellStyle.QUORATE ? environment.getOrDefault(SERVER_VARIABLE, "") : "";
-        return given.getOrDefault(Option.SERVER, variable.isBlank() ? DEFAULT_SERVER : variable);
+    String server(ClientConfiguration client) throws InterruptedException {
+        if (style == ShellStyle.ZOOKEEPER) {
+            return given.getOrDefault(Option.SERVER, ServerOption.DEFAULT);
+        }
+        String config = given.get(Option.CONFIG);
+        return Discovery.connectString(
+                EnsembleTarget.of(
+                        given.get(Option.SERVER),
+                        config == null ? null : Path.of(config),
+                        client,
+                        credentials(),
+                        environment),
+                false);
     }
 
     /// The value of `--auth`; null if there is none.
@@ -194,7 +207,7 @@ final class ShellOptions {
     }
 
     boolean wantsJson() {
-        return given.getOrDefault(Option.OUTPUT, "").equals("json");
+        return has(Option.JSON) || given.getOrDefault(Option.OUTPUT, "").equals("json");
     }
 
     /// Empty for an interactive shell.

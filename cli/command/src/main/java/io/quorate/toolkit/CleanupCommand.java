@@ -1,8 +1,8 @@
 package io.quorate.toolkit;
 
-import io.quorate.command.DataDirectoryOptions;
 import io.quorate.command.LocalFiles;
 import io.quorate.command.Subcommand;
+import io.quorate.installation.DataDirectoryOptions;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.directory.Purge;
 import io.quorate.storage.log.LogReader;

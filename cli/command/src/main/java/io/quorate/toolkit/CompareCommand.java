@@ -8,6 +8,7 @@ import io.quorate.tree.Tree;
 import io.quorate.tree.TreeBuilder;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -61,9 +62,15 @@ public final class CompareCommand extends Subcommand {
             description = "Ask before each level what to print.")
     private boolean interactive;
 
+    @Option(names = "--json", description = "Print each difference as a JSON object on one line.")
+    private boolean json;
+
     @Override
     protected int run() throws IOException {
-        PrintWriter out = TerminalWriter.ifTerminal(out());
+        if (json && (interactive || all)) {
+            return fail(INVALID, "--json cannot be combined with --interactive or --debug.");
+        }
+        PrintWriter out = json ? new PrintWriter(Writer.nullWriter()) : TerminalWriter.ifTerminal(out());
         ZnodeLevels older = read(left, out);
         ZnodeLevels newer = read(right, out);
         out.println(older.summary());
@@ -111,7 +118,8 @@ public final class CompareCommand extends Subcommand {
 
     private void print(ZnodeLevels older, ZnodeLevels newer, int depth, PrintWriter out) {
         out.println("Analysis for depth " + depth);
-        new SizeDifferences(out, bytes, znodes, all || interactive).print(older.at(depth), newer.at(depth));
+        new SizeDifferences(json ? out() : out, bytes, znodes, all || interactive, json)
+                .print(older.at(depth), newer.at(depth));
     }
 
     /// Ends after the last level, or at the end of the input.
@@ -145,6 +153,6 @@ public final class CompareCommand extends Subcommand {
             out.println("Neither snapshot has a znode " + path + ".");
             return;
         }
-        new SizeDifferences(out, bytes, znodes, true).print(older.below(path), newer.below(path));
+        new SizeDifferences(out, bytes, znodes, true, false).print(older.below(path), newer.below(path));
     }
 }

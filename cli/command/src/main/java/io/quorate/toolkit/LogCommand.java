@@ -68,6 +68,9 @@ public final class LogCommand extends Subcommand {
     @Mixin
     private TxnFilter filter = new TxnFilter();
 
+    @Option(names = "--json", description = "Print each txn as a JSON object on one line.")
+    private boolean json;
+
     @Override
     protected int run() throws IOException {
         if ((chop || recover) && !filter.isEmpty()) {
@@ -83,6 +86,11 @@ public final class LogCommand extends Subcommand {
             return fail(INVALID, "Invalid magic number for " + file.getFileName());
         }
         try (records) {
+            if (json) {
+                return chop || recover
+                        ? fail(INVALID, "--json only prints txns: omit --recover and --chop.")
+                        : dumpJson(records);
+            }
             return dump || !(chop || recover) ? dump(records) : chop ? chop(records) : recover(records);
         } catch (MalformedException ignored) {
             OversizedRecord oversize = OversizedRecord.inLog(new RealDisk(), file, LogReader.TOOL_MAX_RECORD_BYTES);
@@ -117,6 +125,16 @@ public final class LogCommand extends Subcommand {
             count++;
         }
         say("EOF reached after " + count + (filter.isEmpty() ? " txns." : " txns that were wanted."));
+        return 0;
+    }
+
+    private int dumpJson(LogRecords records) throws IOException {
+        Predicate<LoggedTxn> wanted = filter.wanted();
+        for (LogRecords.Entry entry = records.next(); entry != null; entry = records.next()) {
+            if (isWanted(entry, wanted)) {
+                sayJson(TxnJson.of(entry));
+            }
+        }
         return 0;
     }
 

@@ -1,22 +1,26 @@
 package io.quorate.toolkit;
 
+import io.quorate.admin.Fields;
 import io.quorate.command.Ranking;
 import io.quorate.command.Subcommand;
 import io.quorate.command.TerminalWriter;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.txn.DigestAt;
+import io.quorate.shell.format.JsonLine;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.directory.OversizedRecord;
 import io.quorate.storage.inspection.Inspection;
 import io.quorate.storage.log.LogReader;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TreeBuilder;
+import io.quorate.tree.Znode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -38,6 +42,9 @@ public final class SnapshotCommand extends Subcommand {
 
     @Option(names = "-json", description = "Print the sizes as JSON for ncdu.")
     private boolean json;
+
+    @Option(names = "--json", description = "Print each znode as a JSON object on one line.")
+    private boolean jsonLines;
 
     @Option(names = "--below", paramLabel = "PATH", description = "Print subtree sizes, starting at this znode.")
     private String below = "";
@@ -72,15 +79,37 @@ public final class SnapshotCommand extends Subcommand {
             if (tree.find(below) == null) {
                 return fail(1, "There is no znode " + below + " in " + file + ".");
             }
-            SubtreeSizes.of(tree, below).print(depth, out);
+            if (jsonLines) {
+                printJson(SubtreeSizes.of(tree, below), depth == 0 ? Integer.MAX_VALUE : depth);
+            } else {
+                SubtreeSizes.of(tree, below).print(depth, out);
+            }
         } else if (largest > 0) {
             printLargest(tree, out);
+        } else if (jsonLines) {
+            tree.znodes().forEachRemaining(image -> printJson(image.path().isEmpty() ? "/" : image.path(), tree));
         } else if (json) {
             SnapshotJson.print(tree, out);
         } else {
             new SnapshotText(out, data).print(tree, named, digest);
         }
         return 0;
+    }
+
+    private void printJson(String path, Tree tree) {
+        Znode znode = Objects.requireNonNull(tree.find(path));
+        Fields fields = JsonLine.znode(path, znode.stat());
+        sayJson(data ? fields.with(JsonLine.data(znode.data())) : fields);
+    }
+
+    private void printJson(SubtreeSizes sizes, int levels) {
+        sayJson(new Fields()
+                .with("path", sizes.path())
+                .with("znodes", sizes.znodes())
+                .with("bytes", sizes.bytes()));
+        sizes.children().stream()
+                .filter(child -> levels > 0 && child.znodes() > 0)
+                .forEach(child -> printJson(child, levels - 1));
     }
 
     private void printLargest(Tree tree, PrintWriter out) {
@@ -92,6 +121,11 @@ public final class SnapshotCommand extends Subcommand {
             ranking.add(
                     new Size(content == null ? 0 : content.length, znode.path().isEmpty() ? "/" : znode.path()));
         });
-        ranking.sorted().forEach(size -> out.println("%10d  %s".formatted(size.bytes(), size.path())));
+        ranking.sorted()
+                .forEach(size -> out.println(
+                        jsonLines
+                                ? JsonLine.of(
+                                        new Fields().with("path", size.path()).with("bytes", size.bytes()))
+                                : "%10d  %s".formatted(size.bytes(), size.path())));
     }
 }

@@ -95,7 +95,7 @@ final class TxnText {
                                 found -> "%%%02X".formatted((int) found.group().charAt(0)));
     }
 
-    private static String word(OpCode op) {
+    static String word(OpCode op) {
         return switch (op) {
             case CREATE, CREATE2, DELETE, CHECK, MULTI, RECONFIG, ERROR ->
                 op.name().toLowerCase(Locale.ROOT);

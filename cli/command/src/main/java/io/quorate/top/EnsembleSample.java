@@ -1,9 +1,14 @@
 package io.quorate.top;
 
+import io.quorate.admin.Fields;
+import io.quorate.admin.conditions.ConditionJson;
+import io.quorate.conditions.ConditionQuery;
 import io.quorate.model.Zxid;
 import io.quorate.probe.RunningServer;
 import io.quorate.top.Table.Column;
 import io.quorate.top.Table.Row;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,6 +32,7 @@ record EnsembleSample(long nanos, List<RunningServer> servers) {
             Column.number("znodes", 0),
             Column.number("watches", 0));
 
+    private static final int FIRST_METRIC = 4;
     private static final int MAX_PATHS = 10;
 
     /// A line of titles and one for each server.
@@ -66,6 +72,42 @@ record EnsembleSample(long nanos, List<RunningServer> servers) {
                 Cell.count(server.metric("global_sessions")),
                 Cell.count(server.metric("znode_count")),
                 Cell.count(server.metric("watch_count")));
+    }
+
+    /// The table, the paths and the conditions for programs. An unknown number is null.
+    Fields fields(EnsembleSample before) {
+        Zxid highest = RunningServer.highestZxid(servers);
+        List<Fields> rows = new ArrayList<>();
+        for (int i = 0; i < servers.size(); i++) {
+            RunningServer server = servers.get(i);
+            Fields row = new Fields()
+                    .with("server", server.name())
+                    .with("role", server.mode().orElse(null))
+                    .with("zxid", server.zxid().orElse(null));
+            List<Cell> cells = row(i, highest, before);
+            for (int column = FIRST_METRIC; column < COLUMNS.size(); column++) {
+                row.with(
+                        COLUMNS.get(column).title().replace("/s", " per second").replace(' ', '_'),
+                        column < cells.size() ? cells.get(column).number() : null);
+            }
+            rows.add(row.with(
+                    "conditions",
+                    ConditionQuery.of(server).stream()
+                            .map(ConditionJson::fields)
+                            .toList()));
+        }
+        return new Fields()
+                .with("time", Instant.now())
+                .with("servers", rows)
+                .with(
+                        "paths",
+                        HotPath.in(servers.stream().map(server -> server.reply("hotp"))).stream()
+                                .limit(MAX_PATHS)
+                                .map(path -> new Fields()
+                                        .with("path", path.path())
+                                        .with("reads_per_second", path.reads())
+                                        .with("writes_per_second", path.writes()))
+                                .toList());
     }
 
     /// The busiest paths; empty if no server replies to `hotp`.

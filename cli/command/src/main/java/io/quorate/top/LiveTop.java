@@ -40,7 +40,7 @@ final class LiveTop {
             var screen = new TopScreen(ensemble, delaySeconds, TerminalWriter.wantsColours(), terminal.canShow('↓'));
             takeOver(terminal, screen);
             for (ObservedServer server : ensemble.servers()) {
-                polls.add(new ServerPoll(server.address(), probe, screen.plan(), listener));
+                polls.add(new ServerPoll(server.address(), addresses, probe, screen.plan(), listener));
             }
             while (!ended && !screen.hasEnded()) {
                 ensemble.observe(System.nanoTime(), now());

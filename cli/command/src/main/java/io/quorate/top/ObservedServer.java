@@ -2,6 +2,7 @@ package io.quorate.top;
 
 import io.quorate.client.ServerAddress;
 import io.quorate.command.Sentences;
+import io.quorate.conditions.ObservedState;
 import io.quorate.probe.RunningServer;
 import io.quorate.shell.format.TimeText;
 import java.util.HashMap;
@@ -111,17 +112,13 @@ final class ObservedServer {
         if (last == null) {
             return Health.ASKED;
         }
-        RunningServer server = last.server();
-        if (server.refuses()) {
-            return Health.REFUSED;
-        }
-        if (server.closesConnections()) {
-            return Health.NO_REPLY;
-        }
-        if (!server.answersAtAll()) {
-            return server.timedOut() ? Health.NO_REPLY : Health.DOWN;
-        }
-        return server.isServing() ? Health.SERVING : Health.NOT_SERVING;
+        return switch (ObservedState.of(last.server())) {
+            case LEADER, DEDICATED_LEADER, FOLLOWER, OBSERVER, STANDALONE, READ_ONLY -> Health.SERVING;
+            case LOOKING, NOT_WHITELISTED, UNRECOGNIZED -> Health.NOT_SERVING;
+            case REFUSES_TLS -> Health.REFUSED;
+            case CLOSES_CONNECTIONS, TIMED_OUT -> Health.NO_REPLY;
+            case DOWN -> Health.DOWN;
+        };
     }
 
     /// The last reading, if it still describes the server.

@@ -2,13 +2,17 @@ package io.quorate.top;
 
 import io.quorate.client.ServerAddress;
 import io.quorate.conditions.ConditionQuery;
+import io.quorate.conditions.DedicatedLeader;
+import io.quorate.probe.Concurrently;
 import io.quorate.probe.FourLetterWord;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import java.io.IOException;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
@@ -18,6 +22,7 @@ import java.util.function.Consumer;
 /// Asks one server periodically in a thread of its own, so that a slow one delays no other.
 final class ServerPoll {
     private static final int TIMEOUT_MILLIS = 3_000;
+    private static final int GLANCE_MILLIS = 500;
 
     /// The replies to these words rarely change, or are expensive for a server with many sessions or watches.
     private static final Set<String> EXPENSIVE_WORDS = Set.of("envi", "dump", "wchc");
@@ -28,6 +33,7 @@ final class ServerPoll {
     private static final String ONLY_QUORATE = "hotp";
 
     private final ServerAddress address;
+    private final List<ServerAddress> others;
     private final Probe probe;
     private final ConditionQuery conditions = new ConditionQuery();
     private final Listener listener;
@@ -45,7 +51,8 @@ final class ServerPoll {
         void update(Consumer<Ensemble> update) throws InterruptedException;
     }
 
-    ServerPoll(ServerAddress address, Probe probe, PollPlan plan, Listener listener) {
+    ServerPoll(ServerAddress address, List<ServerAddress> all, Probe probe, PollPlan plan, Listener listener) {
+        others = all.stream().filter(other -> !other.equals(address)).toList();
         this.address = address;
         this.probe = probe;
         this.plan = plan;
@@ -102,9 +109,19 @@ final class ServerPoll {
             server = server.askAlso("mntr", probe, TIMEOUT_MILLIS);
         }
         long repliedNanos = System.nanoTime();
-        RunningServer replies = conditions.ask(server, probe);
+        RunningServer replies = identified(conditions.ask(server, probe));
         listener.update(ensemble -> ensemble.replied(replies, repliedNanos, LocalTime.now(ZoneId.systemDefault())));
         return server.isServing();
+    }
+
+    /// Only the other servers show that a ZooKeeper leads with `leaderServes=no`.
+    private RunningServer identified(RunningServer server) throws InterruptedException {
+        if (!server.isLooking() || ConditionQuery.wereReported(server)) {
+            return server;
+        }
+        List<RunningServer> all = new ArrayList<>(List.of(server));
+        all.addAll(Concurrently.ask(others, other -> RunningServer.askBriefly(other, probe, GLANCE_MILLIS)));
+        return DedicatedLeader.infer(all, probe).getFirst();
     }
 
     private void askDetails(PollPlan now, boolean due) throws InterruptedException {

@@ -1,11 +1,13 @@
 package io.quorate.top;
 
 import io.quorate.client.ServerAddress;
-import io.quorate.command.ClientOption;
-import io.quorate.command.ServerOption;
 import io.quorate.command.Subcommand;
 import io.quorate.command.TerminalWriter;
 import io.quorate.conditions.ConditionQuery;
+import io.quorate.conditions.DedicatedLeader;
+import io.quorate.ensemble.Discovery;
+import io.quorate.installation.EnsembleOptions;
+import io.quorate.installation.EnsembleTarget;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import io.quorate.shell.format.TimeText;
@@ -26,14 +28,12 @@ import picocli.CommandLine.Option;
                     + " sessions, and the busiest paths. Press ? for the keys.",
             "With --count, or if the output is not a terminal, it prints samples as plain lines, the first after a second.",
             "The servers must allow mntr for most numbers; hotp for paths; stat for clients; cons, dump, wchc and"
-                    + " envi for details (4lw.commands.whitelist)."
+                    + " envi for details (4lw.commands.whitelist).",
+            "With --count, exit code 0: a server accepts writes in the last sample. 1: none does. 2: invalid arguments."
         })
 public final class TopCommand extends Subcommand {
     @Mixin
-    private ServerOption servers = new ServerOption();
-
-    @Mixin
-    private ClientOption client = new ClientOption();
+    private EnsembleOptions ensemble = new EnsembleOptions();
 
     @Option(
             names = {"--delay", "-d"},
@@ -49,13 +49,17 @@ public final class TopCommand extends Subcommand {
             description = "Number of samples; 0 for no limit (default).")
     private int count;
 
+    @Option(names = "--json", description = "Print each sample as one line of JSON.")
+    private boolean json;
+
     @Override
     protected int run() throws InterruptedException {
         blameArguments(true);
-        List<ServerAddress> addresses = servers.addresses();
-        Probe probe = client.read().probe();
+        EnsembleTarget target = ensemble.target();
+        List<ServerAddress> addresses = Discovery.of(target).addresses();
+        Probe probe = target.client().probe();
         int delay = Math.max(1, delaySeconds);
-        if (count <= 0 && TerminalWriter.isTerminal() && Boolean.getBoolean("quorate.keyboard")) {
+        if (count <= 0 && !json && TerminalWriter.isTerminal() && Boolean.getBoolean("quorate.keyboard")) {
             try {
                 new LiveTop().run(addresses, probe, delay);
                 return 0;
@@ -63,11 +67,13 @@ public final class TopCommand extends Subcommand {
                 // Such as TERM=dumb: plain lines can be read anywhere.
             }
         }
-        printSamples(addresses, probe, delay);
-        return 0;
+        List<RunningServer> last = printSamples(addresses, probe, delay).servers();
+        return last.stream().anyMatch(server -> server.isServing() && !server.is("read-only")) ? 0 : 1;
     }
 
-    private void printSamples(List<ServerAddress> addresses, Probe probe, int delay) throws InterruptedException {
+    /// Returns the last sample.
+    private EnsembleSample printSamples(List<ServerAddress> addresses, Probe probe, int delay)
+            throws InterruptedException {
         ConditionQuery conditions = new ConditionQuery();
         // A rate needs two samples, so the first is not printed.
         EnsembleSample before = sample(addresses, probe, conditions);
@@ -80,6 +86,7 @@ public final class TopCommand extends Subcommand {
             print(now, before);
             before = now;
         }
+        return before;
     }
 
     private static EnsembleSample sample(List<ServerAddress> addresses, Probe probe, ConditionQuery conditions)
@@ -87,10 +94,18 @@ public final class TopCommand extends Subcommand {
         List<RunningServer> replies = RunningServer.ask(addresses, probe);
         return new EnsembleSample(
                 System.nanoTime(),
-                replies.stream().map(reply -> conditions.ask(reply, probe)).toList());
+                DedicatedLeader.infer(
+                        replies.stream()
+                                .map(reply -> conditions.ask(reply, probe))
+                                .toList(),
+                        probe));
     }
 
     private void print(EnsembleSample now, EnsembleSample before) {
+        if (json) {
+            sayJson(now.fields(before));
+            return;
+        }
         say(TimeText.of(LocalTime.now(ZoneId.systemDefault())));
         now.lines(before).forEach(this::say);
         now.pathLines().forEach(this::say);

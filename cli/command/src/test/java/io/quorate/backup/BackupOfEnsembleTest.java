@@ -4,6 +4,7 @@ import static org.apache.zookeeper.CreateMode.PERSISTENT;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.command.CommandRun;
 import io.quorate.command.LocalFiles;
 import io.quorate.command.ServerOption;
 import io.quorate.command.ThreeServers;
@@ -54,6 +55,12 @@ final class BackupOfEnsembleTest {
     /// Not by `--config`, so that all comes from the leader.
     private String backUp() {
         return Tool.backup(archive(), "--server", servers.address()).succeeded();
+    }
+
+    private String warningsOfBackup() {
+        CommandRun run = Tool.backup(archive(), "--server", servers.address());
+        assertThat(run.succeeded()).contains("Complete");
+        return run.err();
     }
 
     private void startWithBackupOfApp(String settings) throws Exception {
@@ -160,7 +167,7 @@ final class BackupOfEnsembleTest {
         startWithBackupOfApp("forceSnapshotSync=true");
         Instant time = writeAndDeleteAll(1);
 
-        assertThat(backUp()).contains("chapter-2 begins. The time in between cannot be restored.");
+        assertThat(warningsOfBackup()).contains("chapter-2 begins. The time in between cannot be restored.");
 
         assertThat(refusal(time)).contains("is in a gap of the backup. The nearest moments are ");
         // The second chapter has a snapshot and no txn.
@@ -191,7 +198,7 @@ final class BackupOfEnsembleTest {
         start("");
         Stat same = create("/other");
         assertThat(same.getCzxid()).isEqualTo(first.getCzxid());
-        assertThat(backUp()).contains("does not continue", "chapter-2 begins");
+        assertThat(warningsOfBackup()).contains("does not continue", "chapter-2 begins");
         String _ = Tool.backup("verify", archive()).succeeded();
         assertThat(restored("end").find("/other")).isNotNull();
         assertThat(refusal(new Zxid(first.getCzxid() + 1))).contains("twice: in chapter-1", "Name a time.");
@@ -234,7 +241,7 @@ final class BackupOfEnsembleTest {
                 .contains(first.toString(), "This chapter can be restored from ");
         assertThat(Files.exists(target)).isFalse();
 
-        assertThat(backUp()).contains("chapter-1 cannot be continued", "Complete");
+        assertThat(warningsOfBackup()).contains("chapter-1 cannot be continued");
         assertThat(restored("end").find("/app/1")).isNotNull();
     }
 

@@ -3,6 +3,7 @@ package io.quorate.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.command.CommandRun;
+import io.quorate.command.ThreeServers;
 import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
@@ -22,6 +23,7 @@ import io.quorate.storage.snapshot.SnapshotForm;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -319,7 +321,8 @@ final class RestoreCommandTest {
         assertThat(restoreBefore(data, "0x100000007").refused()).contains("txns are missing", "another server's");
         assertThat(restoreBefore(data, "0x100000002").refused()).contains("the oldest snapshot is at 0x100000002");
         assertThat(restoreBefore(data, "0x200000001").refused()).contains("they end at 0x100000009");
-        assertThat(restoreBefore(data, "1970-01-01T00:00:35Z").refused()).contains("Name the moment by a zxid");
+        assertThat(restoreBefore(data, "1970-01-01T00:00:35Z").succeeded()).contains("as of 0x100000003");
+        assertThat(restoreBefore(data, "1970-01-01T00:01:00Z").refused()).contains("does not cover that time");
         assertThat(restoreBefore(archive(), "0x100000004").refused()).contains("--log is for the files of a server");
         assertThat(Tool.restore(data, "--at", "0x100000003", "--to", directory.resolve("never"))
                         .refused())
@@ -337,9 +340,13 @@ final class RestoreCommandTest {
     }
 
     @Test
-    void whatIsMissingIsAskedFor() {
+    void whatIsMissingIsAskedFor() throws IOException {
         assertThat(Tool.backup().refused()).contains("Where to?");
-        assertThat(Tool.backup(archive()).refused()).contains("No servers are known.");
+        try (Socket closed = ThreeServers.closedPort()) {
+            assertThat(Tool.backup(archive(), "-s", "127.0.0.1:" + closed.getLocalPort())
+                            .refused())
+                    .contains("No servers are known", "does not reply");
+        }
         assertThat(restore("end").refused()).contains("There is no backup in");
         assertThat(restore("yesterday").refused()).contains("'yesterday' is neither a zxid");
         assertThat(Tool.restore(archive()).exitCode()).isEqualTo(2);

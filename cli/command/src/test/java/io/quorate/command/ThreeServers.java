@@ -35,6 +35,7 @@ public final class ThreeServers implements AutoCloseable {
     private final Map<Integer, Server> running = new TreeMap<>();
     private final Map<Integer, Integer> clientPorts = new TreeMap<>();
     private final Map<Integer, Integer> adminPorts = new TreeMap<>();
+    private final Map<Integer, String> peerAddresses = new TreeMap<>();
     private final List<Socket> reservations = new ArrayList<>();
     private final List<Integer> halts = new CopyOnWriteArrayList<>();
 
@@ -42,7 +43,8 @@ public final class ThreeServers implements AutoCloseable {
         this.directory = directory;
         var members = new StringBuilder();
         for (int id : IDS) {
-            members.append("server.%d=127.0.0.1:%d:%d%n".formatted(id, reservePort(), reservePort()));
+            peerAddresses.put(id, "127.0.0.1:%d:%d".formatted(reservePort(), reservePort()));
+            members.append("server.%d=%s%n".formatted(id, peerAddresses.get(id)));
         }
         for (int id : IDS) {
             clientPorts.put(id, reservePort());
@@ -76,6 +78,23 @@ public final class ThreeServers implements AutoCloseable {
             Files.writeString(config(id), text);
         }
         return this;
+    }
+
+    /// Before the start: adds the client ports to the `server.N` lines.
+    public ThreeServers withListedClientPorts() throws IOException {
+        for (int id : IDS) {
+            String text = Files.readString(config(id));
+            for (int member : IDS) {
+                text = text.replaceFirst("(?m)^(server\\." + member + "=).*", "$1" + specification(member));
+            }
+            Files.writeString(config(id), text);
+        }
+        return this;
+    }
+
+    /// The value of a `server.N` line, with the client port.
+    public String specification(int id) {
+        return peerAddresses.get(id) + ";" + address(id);
     }
 
     /// A socket that is bound and does not listen keeps the port from others, and lets a server listen on it.

@@ -89,6 +89,14 @@ final class RunningFindingsTest {
     }
 
     @Test
+    void aWildcardInTheOwnLineIsNoOtherList() {
+        Map<String, String> conf = Map.of("conf", "tickTime=2000\nserverId=1\n" + MEMBERS.replace("zk1", "0.0.0.0"));
+
+        assertThat(found(server(1, "follower", "0x5", conf), server(2, "follower", "0x5"), server(3, "leader", "0x5")))
+                .isEmpty();
+    }
+
+    @Test
     void aServerThatDoesNotAnswerIsAnError() {
         assertThat(found(leader(), follower(2), down(3)))
                 .containsExactly("ERROR zk3:2181: It does not answer: refused.");

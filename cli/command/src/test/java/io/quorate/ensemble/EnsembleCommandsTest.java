@@ -178,7 +178,7 @@ final class EnsembleCommandsTest {
             RunningServer second = RunningServer.ask(ServerAddress.parse(servers.address(2)), Probe.PLAIN);
             assertThat(ApacheAdminServer.get(second, List.of(), "configuration"))
                     .contains("\"server_id\" : 2")
-                    .containsIgnoringCase("\ndate: ");
+                    .startsWith("Date: ");
             assertThat(leader(closed.getLocalPort(), servers.leader() % 3 + 1, "-s", servers.connectString())
                             .succeeded())
                     .contains("is the leader now");
@@ -196,6 +196,21 @@ final class EnsembleCommandsTest {
                 .build();
         try (HttpClient http = HttpClient.newHttpClient()) {
             return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+        }
+    }
+
+    @Test
+    void anAdminPortThatAnotherEnsembleHasTakenIsNotUsed() throws Exception {
+        try (ThreeServers other = servers("").start().awaitInSync();
+                ThreeServers stopped = new ThreeServers(
+                        directory.resolve("stopped"),
+                        "admin.enableServer=true\nadmin.serverPort=" + other.adminPort(1) + "\n")) {
+            int leader = other.leader();
+
+            String _ = leader(stopped.adminPort(1), leader % 3 + 1, "--config", stopped.config(1))
+                    .refused();
+
+            assertThat(other.leader()).isEqualTo(leader);
         }
     }
 

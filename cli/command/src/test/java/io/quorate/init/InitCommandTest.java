@@ -92,7 +92,7 @@ final class InitCommandTest {
         init("--port-offset 10 --data-dir /srv/{host}/ zk1 zk2 zk3").succeeded();
         LocalFiles.deleteAll(root().resolve("hosts/zk1"));
 
-        assertThat(init("--add-host zk4").succeeded()).contains("reconfig -add 'server.4=zk4:2898:3898;2191'");
+        assertThat(init("--add-host zk4").succeeded()).contains("quorate members add 4 zk4");
         assertThat(Files.readAllLines(zooCfg("zk4")))
                 .contains("dataDir=/srv/zk4")
                 .filteredOn(line -> line.startsWith("server."))
@@ -112,7 +112,7 @@ final class InitCommandTest {
                 .contains("chroot", "--unlisted-client-ports");
         assertThat(init("--unlisted-client-ports a b c").succeeded()).doesNotContain("chroot");
 
-        assertThat(init("--add-host d").succeeded()).contains("reconfig -add 'server.4=d:2888:3888'");
+        assertThat(init("--add-host d").succeeded()).contains("quorate members add 4 d");
         assertThat(Files.readAllLines(zooCfg("d")))
                 .contains("clientPort=2181", "server.1=a:2888:3888", "server.4=d:2888:3888:observer");
     }

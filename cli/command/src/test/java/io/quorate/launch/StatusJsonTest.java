@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.client.ServerAddress;
 import io.quorate.model.Zxid;
 import io.quorate.probe.RunningServer;
+import io.quorate.shell.format.JsonLine;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,7 @@ final class StatusJsonTest {
                 "Zookeeper version: 3.9.6, built on x\nConnections: 3\nOutstanding: 2\nZxid: 0x1f\nMode: follower\n";
         RunningServer server = new RunningServer(ADDRESS, Map.of("srvr", reply), "");
 
-        assertThat(StatusJson.line(server, new Zxid(0x20)))
+        assertThat(JsonLine.of(StatusJson.fields(server, new Zxid(0x20))))
                 .isEqualTo(
                         "{\"server\":\"a:1\",\"state\":\"FOLLOWING\",\"serving\":true,\"zxid\":\"0x1f\",\"latest\":false,"
                                 + "\"connections\":2,\"outstanding\":2,\"version\":\"3.9.6\"}");
@@ -25,7 +26,8 @@ final class StatusJsonTest {
 
     @Test
     void aServerThatDoesNotReply() {
-        assertThat(StatusJson.line(new RunningServer(ADDRESS, Map.of(), "Connection refused"), Zxid.ZERO))
+        assertThat(JsonLine.of(
+                        StatusJson.fields(new RunningServer(ADDRESS, Map.of(), "Connection refused"), Zxid.ZERO)))
                 .isEqualTo(
                         "{\"server\":\"a:1\",\"state\":\"DOWN\",\"serving\":false,\"reason\":\"connection refused\"}");
     }

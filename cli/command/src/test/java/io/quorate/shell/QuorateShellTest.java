@@ -110,19 +110,22 @@ final class QuorateShellTest extends AtApacheServer {
         Map<String, String> environment = Map.of("QUORATE_SERVER", "zk1", "QUORATE_AUTH", "a:b");
         ShellOptions options =
                 new ShellOptions(ShellStyle.QUORATE, environment, "get", "-s", "/a", "--output=json", "--", "--server");
-        assertThat(options.server()).isEqualTo("zk1");
+        assertThat(options.server(ClientConfiguration.read(null, Map.of()))).isEqualTo("zk1");
         ClientConfiguration configuration = ClientConfiguration.read(null, environment);
         assertThat(configuration.credentials(options.credentials())).isEqualTo("a:b");
         assertThat(options.wantsJson()).isTrue();
         assertThat(options.command()).containsExactly("get", "-s", "/a", "--", "--server");
         assertThat(new ShellOptions(ShellStyle.QUORATE, environment, "--server", "zk2", "--auth", "c:d"))
-                .satisfies(given -> assertThat(given.server()).isEqualTo("zk2"))
+                .satisfies(given -> assertThat(given.server(ClientConfiguration.read(null, Map.of())))
+                        .isEqualTo("zk2"))
                 .satisfies(given -> assertThat(configuration.credentials(given.credentials()))
                         .isEqualTo("c:d"));
         // An unset variable in a script must not lead to another ensemble.
-        assertThat(new ShellOptions(ShellStyle.QUORATE, environment, "--server", "").server())
+        assertThat(new ShellOptions(ShellStyle.QUORATE, environment, "--server", "")
+                        .server(ClientConfiguration.read(null, Map.of())))
                 .isEmpty();
-        assertThat(new ShellOptions(ShellStyle.ZOOKEEPER, environment, "ls").server())
+        assertThat(new ShellOptions(ShellStyle.ZOOKEEPER, environment, "ls")
+                        .server(ClientConfiguration.read(null, Map.of())))
                 .isEqualTo("localhost:2181");
     }
 

@@ -18,10 +18,11 @@ public final class DedicatedLeader {
 
     /// Returns the servers in their order, with such a leader marked. Asks nothing if another server leads.
     public static List<RunningServer> identify(List<RunningServer> servers, Probe probe) {
-        return identify(
-                servers,
-                probe,
-                follower -> follower.askAlso("conf", probe, TIMEOUT_MILLIS).voters());
+        return identify(servers, probe, votersByConf(probe));
+    }
+
+    private static ToLongFunction<RunningServer> votersByConf(Probe probe) {
+        return follower -> follower.askAlso("conf", probe, TIMEOUT_MILLIS).voters();
     }
 
     /// @param voters the number of voters, as a follower knows it; 0 if it is unknown
@@ -33,9 +34,23 @@ public final class DedicatedLeader {
         List<RunningServer> asked = servers.stream()
                 .map(server -> server.isLooking() ? ask(server, probe) : server)
                 .toList();
+        return infer(asked, voters);
+    }
+
+    /// For servers that have been asked for their conditions already.
+    public static List<RunningServer> infer(List<RunningServer> asked, Probe probe) {
+        return infer(asked, votersByConf(probe));
+    }
+
+    private static List<RunningServer> infer(List<RunningServer> asked, ToLongFunction<RunningServer> voters) {
         return asked.stream()
                 .map(server -> mustLead(server, asked, voters) ? asLeader(server) : server)
                 .toList();
+    }
+
+    /// Adds the conditions, unless the server is known to be a ZooKeeper, which logs a warning for the word.
+    public static RunningServer withConditions(RunningServer server, Probe probe) {
+        return server.isLooking() ? ask(server, probe) : new ConditionQuery().ask(server, probe);
     }
 
     private static RunningServer ask(RunningServer server, Probe probe) {

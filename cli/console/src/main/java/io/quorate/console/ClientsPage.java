@@ -51,7 +51,7 @@ record ClientsPage(LiveServerStats stats, VisitorSessions visitors, RuleStore ru
         Visitor visitor = visitors.visitor(request);
         visitor.requireAllOnRoot(tree);
         try {
-            return rules.change(request, visitor.identities());
+            return rules.change(request.parameters(), request.from().getHostAddress(), visitor.identities());
         } catch (RuleException e) {
             throw new HttpErrorException(e.status(), e.sentence());
         }

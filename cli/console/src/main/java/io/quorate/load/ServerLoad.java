@@ -4,6 +4,7 @@ import io.quorate.admin.Fields;
 import io.quorate.admin.LoadReport;
 import io.quorate.client.ServerAddress;
 import io.quorate.conditions.ConditionQuery;
+import io.quorate.conditions.ObservedState;
 import io.quorate.probe.FourLetterWord;
 import io.quorate.probe.Hosts;
 import io.quorate.probe.Probe;
@@ -58,14 +59,17 @@ public record ServerLoad(
     /// a warning.
     public static ServerLoad ask(ServerAddress address, Probe probe) {
         RunningServer server = RunningServer.askBriefly(address, probe, TIMEOUT_MILLIS);
-        if (server.isLooking() && CONDITIONS.ask(server, probe).isDedicatedLeader()) {
-            return missing(address, State.DEDICATED_LEADER);
-        }
-        if (!server.isServing()) {
-            return missing(
-                    address,
-                    server.refuses() ? State.TLS_FAILS : server.isLooking() ? State.NOT_SERVING : State.NO_REPLY);
-        }
+        return switch (ObservedState.of(server.isLooking() ? CONDITIONS.ask(server, probe) : server)) {
+            case LEADER, FOLLOWER, OBSERVER, STANDALONE, READ_ONLY -> askServing(server, probe);
+            case DEDICATED_LEADER -> missing(address, State.DEDICATED_LEADER);
+            case LOOKING -> missing(address, State.NOT_SERVING);
+            case REFUSES_TLS -> missing(address, State.TLS_FAILS);
+            case CLOSES_CONNECTIONS, NOT_WHITELISTED, UNRECOGNIZED, TIMED_OUT, DOWN -> missing(address, State.NO_REPLY);
+        };
+    }
+
+    private static ServerLoad askServing(RunningServer server, Probe probe) {
+        ServerAddress address = server.address();
         if (!server.isQuorate()) {
             return missing(address, State.ZOOKEEPER);
         }

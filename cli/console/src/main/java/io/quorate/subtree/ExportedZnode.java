@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 /// @param counter the number of its next sequential child; negative if creating its children leads to that number
 public record ExportedZnode(String path, byte[] data, List<Acl> acl, int counter) {
     /// How many children were ever created.
-    static int counter(Stat stat) {
+    public static int counter(Stat stat) {
         return (int) (((long) stat.cversion() + stat.numChildren()) / 2);
     }
 

@@ -4,26 +4,12 @@ import io.quorate.client.Client;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.model.Acl;
-import io.quorate.model.Stat;
-import io.quorate.model.ZnodePath;
-import io.quorate.protocol.client.Request;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// Creates the znodes of an exported file: call {@link #add} for each, then {@link #finish}, then
 /// {@link #raiseCounter} for each, and in any case {@link #restoreAcls}. Failures are a {@link RequestException}.
 public final class SubtreeImport {
-    /// Creations per request when a counter is increased, and their size.
-    private static final int COUNTED_AT_ONCE = 500;
-
-    private static final int COUNTED_BYTES = 256 * 1024;
-
-    /// The permissions for that.
-    private static final int TO_COUNT = Acl.READ | Acl.CREATE | Acl.DELETE;
-
     private final Client client;
     private final String from;
     private final String to;
@@ -52,7 +38,7 @@ public final class SubtreeImport {
         }
         completeOutside(znode.path());
         boolean hasChildren = next != null && ZnodePaths.isWithin(next.path(), exported.path());
-        int needed = znode.counter() >= 0 ? TO_COUNT : hasChildren ? Acl.CREATE : 0;
+        int needed = znode.counter() >= 0 ? SequenceCounter.PERMISSIONS : hasChildren ? Acl.CREATE : 0;
         Optional<ExportedZnode> wide = acls.widen(znode, needed, pipeline);
         if (wide.isPresent()) {
             // The failure of an earlier request must not hide that this one has succeeded.
@@ -94,7 +80,7 @@ public final class SubtreeImport {
     private void completeOutside(String path) throws InterruptedException {
         for (ExportedZnode done = acls.latestOutside(path); done != null; done = acls.latestOutside(path)) {
             flush();
-            raiseCounter(done.path(), done.counter());
+            SequenceCounter.raise(client, done.path(), done.counter());
             acls.restoreLatest();
         }
     }
@@ -120,33 +106,14 @@ public final class SubtreeImport {
         }
     }
 
-    /// Increases the counter of a znode, so that new sequential children do not reuse numbers. The only way is to
-    /// create children.
+    /// Increases the counter of a znode, so that new sequential children do not reuse numbers.
     public void raiseCounter(ExportedZnode znode) throws InterruptedException {
         String path = moved(znode).path();
         if (znode.counter() >= 0
-                && (path.equals("/") || acls.widen(znode, TO_COUNT, pipeline).isEmpty())) {
-            raiseCounter(path, znode.counter());
-        }
-    }
-
-    private void raiseCounter(String path, int counter) throws InterruptedException {
-        Optional<Stat> stat = counter < 0 ? Optional.empty() : Client.await(client.exists(path, false));
-        if (stat.isEmpty()) {
-            return;
-        }
-        // A name that no imported child has.
-        String guest = ZnodePath.child(path, "counting-" + UUID.randomUUID());
-        // Two requests for each, and up to three bytes for a character.
-        int atOnce = Math.clamp(COUNTED_BYTES / (6L * guest.length()), 1, COUNTED_AT_ONCE);
-        Request create = new ExportedZnode(guest, new byte[0], Acl.OPEN, -1).createRequest();
-        for (long left = (long) counter - ExportedZnode.counter(stat.get()); left > 0; left -= atOnce) {
-            List<Request> requests = new ArrayList<>();
-            for (int i = 0; i < Math.min(left, atOnce); i++) {
-                requests.add(create);
-                requests.add(new Request.Delete(guest, Client.ANY_VERSION));
-            }
-            var unused = Client.await(client.multi(requests));
+                && (path.equals("/")
+                        || acls.widen(znode, SequenceCounter.PERMISSIONS, pipeline)
+                                .isEmpty())) {
+            SequenceCounter.raise(client, path, znode.counter());
         }
     }
 }

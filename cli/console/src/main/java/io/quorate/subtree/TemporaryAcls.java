@@ -95,6 +95,13 @@ public final class TemporaryAcls {
         return (granted & permissions) == permissions;
     }
 
+    /// Whether {@link #widen} could have added this entry.
+    public boolean isAdditionalEntry(Acl entry) {
+        return identities != null
+                && !entry.identity().equals(Identity.ANYONE)
+                && allows(List.of(entry), Acl.ALL, identities);
+    }
+
     /// Records that the widened form of `znode` is on the server.
     public void onWritten(ExportedZnode znode) {
         widened.push(znode);

@@ -62,6 +62,7 @@ final class Client {
     private long identityBytes;
     private @Nullable Caller caller;
     private @Nullable String name;
+    private @Nullable List<String> ruleNames;
     private Ownership ownership = Ownership.OWNER;
 
     /// The connect request until it is accepted.
@@ -317,6 +318,7 @@ final class Client {
         all.subList(identities.size(), all.size()).forEach(added -> identityBytes += MemoryCost.ofIdentity(added));
         identities = List.copyOf(all);
         name = null;
+        ruleNames = null;
         caller = null;
     }
 
@@ -325,6 +327,13 @@ final class Client {
             name = ClientNames.of(identities, auth);
         }
         return name;
+    }
+
+    List<String> ruleNames(AuthSettings auth) {
+        if (ruleNames == null) {
+            ruleNames = ClientNames.forRules(identities, auth);
+        }
+        return ruleNames;
     }
 
     PendingQueue<PendingRequest> queue() {

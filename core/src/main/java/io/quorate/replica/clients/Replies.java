@@ -16,7 +16,6 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.client.SessionVoucher;
-import io.quorate.protocol.client.ShedStep;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.SessionMove;
 import io.quorate.protocol.txn.Txn;
@@ -46,7 +45,7 @@ final class Replies {
     private final Membership membership;
     private final LocalSessions localSessions;
     private final ConnectedClients clients;
-    private final Shedding shedding;
+    private final OperatorRequests operator;
     private final SessionHandshakes handshakes;
     private final AuditReporter audit;
     private final LargeReadThrottle throttle;
@@ -75,7 +74,7 @@ final class Replies {
         membership = context.membership();
         localSessions = context.localSessions();
         this.clients = clients;
-        shedding = new Shedding(clients, localSessions);
+        operator = new OperatorRequests(new Shedding(clients, localSessions), context.adminCalls());
         this.handshakes = handshakes;
         this.audit = audit;
         this.throttle = throttle;
@@ -98,7 +97,6 @@ final class Replies {
 
     /// Replies from local state. All earlier requests of the client have been answered.
     void replyLocally(Client client, int xid, Request request) {
-        ShedStep step = Shedding.stepOf(client, request);
         if (request instanceof Request.Unknown) {
             clients.send(client, ServerMessage.Reply.failed(xid, Zxid.UNKNOWN, ErrorCode.UNIMPLEMENTED));
             clients.closeConnection(
@@ -122,9 +120,10 @@ final class Replies {
             Response voucher =
                     SessionVoucher.of(client.session(), clock.nowNanos() - client.lastConfirmedRequestNanos());
             clients.send(client, new ServerMessage.Reply(xid, zxid(), ErrorCode.OK, voucher));
-        } else if (step != null) {
+        } else if (OperatorRequests.includes(client, request)) {
             clients.send(
-                    client, new ServerMessage.Reply(xid, zxid(), ErrorCode.OK, shedding.execute(step, client, tree())));
+                    client,
+                    new ServerMessage.Reply(xid, zxid(), ErrorCode.OK, operator.execute(client, request, tree())));
         } else if (memory.refuses(client, request)) {
             if (clients.isConnected(client)) {
                 audit.onReply(client, request, Growth.ERROR, null);

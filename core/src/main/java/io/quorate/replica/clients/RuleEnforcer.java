@@ -77,7 +77,7 @@ final class RuleEnforcer {
         Map<ClientRule, Enforced> former = rules;
         load(former);
         for (Client client : clients.all()) {
-            Enforced close = client.isInternal() ? null : find(clients.nameOf(client), Action.CLOSE);
+            Enforced close = client.isInternal() ? null : find(client, Action.CLOSE);
             if (close != null && !former.containsKey(close.rule) && client.isOpen()) {
                 close.count++;
                 sessionCloser.accept(client.session());
@@ -99,6 +99,16 @@ final class RuleEnforcer {
             }
         }
         refusedSessions.values().removeIf(name -> find(name, Action.REFUSE) == null);
+    }
+
+    private @Nullable Enforced find(Client client, Action action) {
+        for (String name : client.ruleNames(context.settings().auth())) {
+            Enforced enforced = find(name, action);
+            if (enforced != null) {
+                return enforced;
+            }
+        }
+        return null;
     }
 
     private @Nullable Enforced find(@Nullable String client, Action action) {
@@ -138,7 +148,7 @@ final class RuleEnforcer {
         if (byClient.isEmpty() || client == null || client.isInternal() || !clients.isConnected(client)) {
             return;
         }
-        Enforced refusal = find(clients.nameOf(client), Action.REFUSE);
+        Enforced refusal = find(client, Action.REFUSE);
         if (refusal != null) {
             refusal.count++;
             refusedSessions.put(client.session(), refusal.rule.client());
@@ -154,9 +164,11 @@ final class RuleEnforcer {
         if (byClient.isEmpty() || client == null || client.isInternal()) {
             return;
         }
-        for (Enforced enforced : byClient.getOrDefault(clients.nameOf(client), List.of())) {
-            if (enforced.rule.perSecond() > 0) {
-                count(client, enforced);
+        for (String name : client.ruleNames(context.settings().auth())) {
+            for (Enforced enforced : byClient.getOrDefault(name, List.of())) {
+                if (enforced.rule.perSecond() > 0) {
+                    count(client, enforced);
+                }
             }
         }
     }

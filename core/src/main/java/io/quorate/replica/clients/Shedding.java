@@ -1,22 +1,15 @@
 package io.quorate.replica.clients;
 
-import io.quorate.model.Identity;
-import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
-import io.quorate.model.Stat;
-import io.quorate.protocol.client.Request;
-import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ShedStep;
 import io.quorate.replica.DisconnectReason;
 import io.quorate.session.LocalSessions;
 import io.quorate.tree.Tree;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /// Carries out a {@link ShedStep}.
 final class Shedding {
@@ -32,17 +25,8 @@ final class Shedding {
         this.localSessions = localSessions;
     }
 
-    /// Null unless the super user sends a step. All permissions on the root do not suffice here, as
-    /// every client has them by default.
-    static @Nullable ShedStep stepOf(Client caller, Request request) {
-        ShedStep step = request instanceof Request.Watchable read && read.op() == OpCode.GET_DATA
-                ? ShedStep.parse(read.path())
-                : null;
-        return step != null && caller.identities().contains(Identity.SUPER) ? step : null;
-    }
-
     /// The counts in the reply are those before the step.
-    Response execute(ShedStep step, Client caller, Tree tree) {
+    String execute(ShedStep step, Client caller, Tree tree) {
         if (step.run() != run) {
             run = step.run();
             closed = new HashSet<>();
@@ -70,11 +54,8 @@ final class Shedding {
         if (count > 0) {
             close(movable, count, tree);
         }
-        byte[] json =
-                "{\"connections_shed\":%s,\"sessions\":%s,\"returned\":%s,\"ephemeral_owners\":%s,\"local_sessions\":%s}"
-                        .formatted(count, movable.size() + returned + owners + local, returned, owners, local)
-                        .getBytes(StandardCharsets.UTF_8);
-        return new Response.Data(json, new Stat(0, 0, 0, 0, 0, 0, 0, 0, json.length, 0, 0));
+        return "{\"connections_shed\":%s,\"sessions\":%s,\"returned\":%s,\"ephemeral_owners\":%s,\"local_sessions\":%s}"
+                .formatted(count, movable.size() + returned + owners + local, returned, owners, local);
     }
 
     /// Takes first the clients that lose least. The rest of the order mixes applications, and is the

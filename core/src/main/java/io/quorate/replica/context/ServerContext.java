@@ -7,6 +7,7 @@ import io.quorate.replica.ObserverSettings;
 import io.quorate.replica.PeerLimits;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Settings;
+import io.quorate.replica.state.AdminCalls;
 import io.quorate.replica.state.DiskWatchdog;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.LeaderTimeout;
@@ -56,6 +57,7 @@ public final class ServerContext {
     private final DiskWatchdog disk;
     private final ListeningTime listening;
     private final LeaderTimeout leaderTimeout;
+    private final AdminCalls adminCalls;
     private final ExpiryTable expiries = new ExpiryTable();
     private final SessionIdGenerator sessionIds;
     private final LocalSessions localSessions;
@@ -104,6 +106,7 @@ public final class ServerContext {
                 outbox);
         disk = new DiskWatchdog(this::settings, history, clock, outbox);
         listening = new ListeningTime(settings.failover(), clock, disk);
+        adminCalls = new AdminCalls(outbox);
         leaderTimeout = new LeaderTimeout(this::settings, history, disk, clock, outbox);
         sessionIds = new SessionIdGenerator(
                 settings.self(), startMillis, random.nextLong(MIN_SESSION_ID_GAP, MAX_SESSION_ID_GAP));
@@ -299,5 +302,9 @@ public final class ServerContext {
 
     private long randomDelayNanos(int maxMillis) {
         return maxMillis <= 0 ? 0 : random.nextLong(TimeUnit.MILLISECONDS.toNanos(maxMillis));
+    }
+
+    public AdminCalls adminCalls() {
+        return adminCalls;
     }
 }

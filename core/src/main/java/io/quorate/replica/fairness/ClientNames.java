@@ -2,6 +2,7 @@ package io.quorate.replica.fairness;
 
 import io.quorate.auth.AuthSettings;
 import io.quorate.auth.CertificateScheme;
+import io.quorate.auth.DigestScheme;
 import io.quorate.auth.IpScheme;
 import io.quorate.model.ControlCharacters;
 import io.quorate.model.Identity;
@@ -37,6 +38,20 @@ public final class ClientNames {
         Identity identity = identityOf(identities);
         String name = ControlCharacters.escape(identity.scheme() + ":" + auth.userName(identity));
         return name.length() <= MAX_CHARS ? name : name.substring(0, MAX_CHARS);
+    }
+
+    /// The names whose rules apply. Any client can invent a digest login, so that does not hide a verified one.
+    public static List<String> forRules(List<Identity> identities, AuthSettings auth) {
+        String shown = of(identities, auth);
+        List<Identity> verified = identities.stream()
+                .filter(identity -> !identity.scheme().equals(DigestScheme.NAME))
+                .toList();
+        String hidden = of(verified, auth);
+        return hidden.equals(shown)
+                        || identities.contains(Identity.SUPER)
+                        || identityOf(verified).scheme().equals(IpScheme.NAME)
+                ? List.of(shown)
+                : List.of(shown, hidden);
     }
 
     /// @param address as `InetAddress.getHostAddress` writes it, without a zone

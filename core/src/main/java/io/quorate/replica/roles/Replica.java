@@ -199,6 +199,8 @@ public final class Replica {
             case Event.SnapshotInstalled(var zxid) -> history.onSnapshotInstalled(zxid);
             case Event.SnapshotTaken ignored -> snapshotSchedule.onSnapshotTaken(clock.nowNanos());
             case Event.SessionTerminated(var session) -> pipeline.terminate(session);
+            case Event.AdminCallAnswered(var call, String reply) ->
+                context.adminCalls().onAnswered(call, reply);
             case Event.HandOverRequested(var successor) -> requestHandOver(successor);
             case Event.PatienceChanged(boolean isNeeded) ->
                 context.leaderTimeout().setPatient(isNeeded);

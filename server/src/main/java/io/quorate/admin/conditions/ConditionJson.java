@@ -30,6 +30,11 @@ public final class ConditionJson {
     /// it replies that it does not serve, as ZooKeeper does: load balancers rely on that.
     public static final String DEDICATED_LEADER = "dedicated_leader";
 
+    /// The fields of the reply with the server's id, and with the text of `/zookeeper/config` if that is no secret.
+    public static final String SERVER_ID = "server_id";
+
+    public static final String MEMBERS = "members";
+
     /// A template of another server is formatted here, so it may contain nothing but `%s` and `%%`.
     private static final Pattern PLACEHOLDER = Pattern.compile("%[s%]");
 
@@ -80,6 +85,15 @@ public final class ConditionJson {
             }
             return Optional.of(conditions);
         } catch (IOException | IllegalArgumentException ignored) {
+            return Optional.empty();
+        }
+    }
+
+    /// {@link #SERVER_ID} or {@link #MEMBERS}; empty if `reply` lacks that field.
+    public static Optional<String> text(String reply, String name) {
+        try {
+            return Optional.of(field(JsonTree.parse(reply), name, String.class));
+        } catch (IOException ignored) {
             return Optional.empty();
         }
     }

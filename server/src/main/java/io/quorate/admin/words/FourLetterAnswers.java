@@ -223,6 +223,12 @@ public final class FourLetterAnswers implements FourLetterWords {
                 .map(ConditionJson::translatable)
                 .toList();
         Fields reply = new Fields().with(ConditionJson.LIST, shown);
+        if (!status.standalone()) {
+            reply.with(ConditionJson.SERVER_ID, stats.configured().serverId());
+            if (isListed("conf") || stats.areMembersPublic()) {
+                reply.with(ConditionJson.MEMBERS, status.configText());
+            }
+        }
         List<ServerId> absent = EnsembleCheck.votersOutOfSync(status);
         if (!absent.isEmpty()) {
             reply.with(

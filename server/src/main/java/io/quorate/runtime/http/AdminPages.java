@@ -130,7 +130,9 @@ final class AdminPages implements WebHandler {
             Znode root = tree.find("/");
             List<Identity> caller = authorizer.check(request, root == null ? List.of() : root.acl());
             return switch (command) {
-                case CLIENT_RULE -> command.succeeded(rules.change(request, caller), Map.of());
+                case CLIENT_RULE ->
+                    command.succeeded(
+                            rules.change(request.parameters(), request.from().getHostAddress(), caller), Map.of());
                 case SNAPSHOT -> snapshots.snapshot(request, tree);
                 case RESTORE -> snapshots.restore(request);
                 case SHED_CONNECTIONS -> ShedConnectionsCommand.answer(request, stats);

@@ -22,16 +22,17 @@ final class LeaderChangeCommand {
         if (wanted == null) {
             throw new CommandRejectedException(400, "Name the new leader: add ?server=ID to the URL.");
         }
-        LOG.info(
-                "An operator at {} asks for server {} as the leader",
-                request.from().getHostAddress(),
-                wanted);
+        return ProtectedCommand.LEADER_CHANGE.succeeded(
+                change(wanted, request.from().getHostAddress(), stats), Map.of());
+    }
+
+    /// @param address of the operator
+    static Fields change(ServerId wanted, String address, LiveServerStats stats)
+            throws CommandRejectedException, InterruptedException {
+        LOG.info("An operator at {} asks for server {} as the leader", address, wanted);
         return switch (stats.leaderChanges().changeTo(wanted)) {
-            case LeaderChanges.Changed(ServerId previous) -> {
-                Fields fields =
-                        new Fields().with("leader_id", wanted.value()).with("previous_leader_id", previous.value());
-                yield ProtectedCommand.LEADER_CHANGE.succeeded(fields, Map.of());
-            }
+            case LeaderChanges.Changed(ServerId previous) ->
+                new Fields().with("leader_id", wanted.value()).with("previous_leader_id", previous.value());
             case LeaderChanges.Refused(String reason) ->
                 throw new CommandRejectedException(409, "Cannot change the leader: " + reason + ".");
             case LeaderChanges.Unknown(String reason) ->

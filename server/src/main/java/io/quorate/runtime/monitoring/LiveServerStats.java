@@ -10,12 +10,14 @@ import io.quorate.admin.conditions.CertificatesInUse;
 import io.quorate.admin.conditions.Condition;
 import io.quorate.admin.conditions.ConditionTracker;
 import io.quorate.admin.conditions.DiskCondition;
+import io.quorate.auth.AuthSettings;
 import io.quorate.metrics.ClientLoad;
 import io.quorate.metrics.Distribution;
 import io.quorate.metrics.LearnerTimes;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.MergedPathStats;
 import io.quorate.metrics.Sizes;
+import io.quorate.model.Acl;
 import io.quorate.model.HostPort;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
@@ -38,6 +40,7 @@ import io.quorate.transport.quorum.LearnerConnection;
 import io.quorate.transport.quorum.QuorumPort;
 import io.quorate.tree.Quota;
 import io.quorate.tree.Tree;
+import io.quorate.tree.Znode;
 import io.quorate.zab.quorum.PeerAddress;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -383,6 +386,13 @@ public final class LiveServerStats implements ServerStats {
     @Override
     public String initialConfiguration() {
         return initialConfiguration;
+    }
+
+    @Override
+    public boolean areMembersPublic() {
+        Znode members = tree.find("/zookeeper/config");
+        AuthSettings auth = config().auth();
+        return members != null && auth.admits(List.of()) && auth.allows(members.acl(), Acl.READ, List.of());
     }
 
     @Override

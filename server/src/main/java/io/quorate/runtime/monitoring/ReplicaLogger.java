@@ -41,6 +41,7 @@ public final class ReplicaLogger {
     private final Consumer<Effect.Restored> onRestored;
     private final Consumer<String> onHandOverRefused;
     private final Consumer<Progress> onProgress;
+    private final Consumer<Effect.AdminCalled> onAdminCall;
     private final Function<List<ServerId>, RuntimeException> cannotRejoin;
     private @Nullable ServerState state;
 
@@ -52,8 +53,10 @@ public final class ReplicaLogger {
             ReadinessLog readiness,
             Consumer<Effect.Restored> onRestored,
             Consumer<Progress> onProgress,
+            Consumer<Effect.AdminCalled> onAdminCall,
             Function<List<ServerId>, RuntimeException> cannotRejoin) {
         this.onProgress = onProgress;
+        this.onAdminCall = onAdminCall;
         this.cannotRejoin = cannotRejoin;
         this.recentEvents = stats.recentEvents();
         this.onRestored = onRestored;
@@ -137,6 +140,7 @@ public final class ReplicaLogger {
                                 ? "This server would need seconds to join a new leader, so a silent leader is replaced only"
                                         + " after syncLimit. Check its disk"
                                 : "This server would join a new leader quickly again");
+            case Effect.AdminCalled called -> onAdminCall.accept(called);
             case Effect.HoldEnded ended -> onHoldEnded(ended);
             case Effect.RequestCompleted completed -> audit().write(completed);
             case Effect.EphemeralsDeleted deleted -> audit().write(deleted);

@@ -16,10 +16,10 @@ import io.quorate.runtime.audit.AuditLog;
 import io.quorate.runtime.membership.LocalServer;
 import io.quorate.runtime.membership.OwnSession;
 import io.quorate.runtime.monitoring.LiveServerStats;
-import io.quorate.transport.web.WebRequest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,8 +35,8 @@ public record RuleStore(LiveServerStats stats, @Nullable AuditLog audit) {
     /// Blocks until the change is committed, and returns the fields of the reply.
     ///
     /// @param operator the identities with which the caller has authorized the request
-    public Fields change(WebRequest request, List<Identity> operator) throws RuleException {
-        RuleChange change = RuleChange.parse(request.parameters());
+    public Fields change(Map<String, String> parameters, String address, List<Identity> operator) throws RuleException {
+        RuleChange change = RuleChange.parse(parameters);
         AuthSettings auth = stats.config().auth();
         String client = change.client();
         boolean seen =
@@ -59,7 +59,6 @@ public record RuleStore(LiveServerStats stats, @Nullable AuditLog audit) {
             throw new RuleException(
                     503, "A leader with leaderServes=no cannot store a rule. Send the request to a follower.");
         }
-        String address = request.from().getHostAddress();
         boolean stored = false;
         try {
             store(change);

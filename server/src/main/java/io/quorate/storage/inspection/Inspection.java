@@ -29,7 +29,6 @@ import io.quorate.storage.log.LogReader.Entry;
 import io.quorate.storage.log.LogSummary;
 import io.quorate.storage.log.LogTail;
 import io.quorate.storage.snapshot.SnapshotFile;
-import io.quorate.storage.snapshot.SnapshotForm;
 import io.quorate.storage.snapshot.SnapshotSummary;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -81,7 +80,7 @@ public record Inspection(Disk disk, int maxRecordBytes) {
         String name = snapshot.getFileName().toString();
         SnapshotFile named = SnapshotFile.of(snapshot.resolveSibling(""), SnapshotFile.PREFIX, name);
         Zxid zxid = named == null ? Zxid.ZERO : named.zxid();
-        new SnapshotFile(zxid, snapshot, SnapshotForm.Compression.of(name)).read(disk, maxRecordBytes, sink);
+        new SnapshotFile(zxid, snapshot, SnapshotFile.compressionOf(disk, snapshot)).read(disk, maxRecordBytes, sink);
         return zxid;
     }
 

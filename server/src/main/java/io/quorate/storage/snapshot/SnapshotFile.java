@@ -137,6 +137,13 @@ public record SnapshotFile(Zxid zxid, Path path, Compression compression) {
         return read < 0;
     }
 
+    /// By its first bytes, for a file that may have been renamed.
+    public static Compression compressionOf(Disk disk, Path file) throws IOException {
+        try (var in = new BufferedInputStream(disk.read(file, 0))) {
+            return compression(in);
+        }
+    }
+
     private static Compression compression(BufferedInputStream in) throws IOException {
         in.mark(SnappyStream.MAGIC.length);
         byte[] beginning = in.readNBytes(SnappyStream.MAGIC.length);

@@ -63,7 +63,14 @@ public record MyIdCheck(ConfiguredServer configured, OptionalLong wanted, Findin
             return OptionalLong.empty();
         }
         long id = read.value();
-        if (configured.isEnsemble() && configured.servers().stream().noneMatch(server -> server.id() == id)) {
+        boolean isUnlisted =
+                configured.isEnsemble() && configured.servers().stream().noneMatch(server -> server.id() == id);
+        if (isUnlisted && configured.entries().containsKey("server." + id)) {
+            findings.warning(
+                    configured.name(),
+                    "Server " + id + " is no member: the ensemble has removed it, or has not added it yet.",
+                    "Add it with 'quorate members add " + id + " HOST', or stop it.");
+        } else if (isUnlisted) {
             missing(myid, "It says " + id + ", but " + configured.name() + " names only " + ids() + ".");
         } else if (wanted.isPresent() && wanted.getAsLong() != id) {
             findings.error(

@@ -78,6 +78,12 @@ public record PeerSecurityCheck(ConfiguredServer configured, ServerConfig config
     }
 
     private void run(boolean connects) throws InterruptedException {
+        if (ownHosts().isEmpty()
+                && config.membership().ensemble().member(config.membership().self()) != null) {
+            file.note(
+                    UNCHECKED + "this server's own line does not have the host at which the others reach it.",
+                    "To check its certificate and its login, run the doctor on a copy of this file with that host in the line.");
+        }
         Optional<Encryption> encryption = encryption();
         // Another check reports a missing JAAS file.
         if (encryption.isEmpty() || !connects || (configured.jaasAssumed() && config.peerSasl() != null)) {
@@ -147,7 +153,11 @@ public record PeerSecurityCheck(ConfiguredServer configured, ServerConfig config
     private void checkOwnNames(Certificates certificates, TlsSettings settings) throws UnusableKeysException {
         for (String host : ownHosts()) {
             String problem = settings.names().ofServers() ? certificates.nameProblem(settings.keys(), host) : null;
-            if (problem != null) {
+            if (problem != null && host.contains("_")) {
+                file.error(
+                        "Quorate cannot verify the host name " + host + ": Java allows no underscore in it.",
+                        "Use a name without an underscore, or an address, in the line and in the certificate.");
+            } else if (problem != null) {
                 file.error(
                         "Quorate rejects the certificate in %s: it does not name %s, the host of server.%s (%s)."
                                 .formatted(

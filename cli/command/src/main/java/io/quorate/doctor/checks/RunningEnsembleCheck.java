@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Checks by the replies of running servers that they are one healthy, synchronised ensemble. Writes nothing.
 ///
@@ -265,8 +266,13 @@ public record RunningEnsembleCheck(List<RunningServer> servers, List<RunningServ
     }
 
     private void lists(List<ConfiguredServer> configurations) {
+        List<ServerEntry> known = Stream.concat(
+                        servers.stream().map(RunningServer::members),
+                        configurations.stream().map(ConfiguredServer::servers))
+                .flatMap(List::stream)
+                .toList();
         Map<String, String> lists =
-                namesBy(server -> Optional.of(text(server.members())).filter(list -> !list.isEmpty()));
+                namesBy(server -> Optional.of(text(server.members(), known)).filter(list -> !list.isEmpty()));
         if (lists.size() > 1) {
             findings.error(
                     all(),
@@ -278,7 +284,7 @@ public record RunningEnsembleCheck(List<RunningServer> servers, List<RunningServ
                     "Make the lists the same and restart one server after the other.");
         } else if (lists.size() == 1) {
             for (ConfiguredServer configured : configurations) {
-                if (!configured.servers().isEmpty() && !lists.containsKey(text(configured.servers()))) {
+                if (!configured.servers().isEmpty() && !lists.containsKey(text(configured.servers(), known))) {
                     findings.error(
                             configured.name(),
                             "Its list of servers is not the one of the running ensemble, which is "
@@ -289,8 +295,8 @@ public record RunningEnsembleCheck(List<RunningServer> servers, List<RunningServ
         }
     }
 
-    private static String text(List<ServerEntry> members) {
-        return members.stream().map(ServerEntry::text).collect(Collectors.joining(" "));
+    private static String text(List<ServerEntry> members, List<ServerEntry> known) {
+        return members.stream().map(member -> member.withHostFrom(known).text()).collect(Collectors.joining(" "));
     }
 
     private void digests() {

@@ -1,5 +1,6 @@
 package io.quorate.doctor.findings;
 
+import io.quorate.admin.Fields;
 import io.quorate.command.Sentences;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -37,6 +38,17 @@ public final class FindingsReport {
         String verdict = counts.isEmpty() ? "Nothing is wrong" : findings.hasProblems() ? "" : "Nothing is wrong; ";
         lines.add(verdict + String.join(", ", counts) + ".");
         return lines;
+    }
+
+    /// For programs.
+    public static List<Fields> fields(Findings findings) {
+        return findings.all().stream()
+                .map(finding -> new Fields()
+                        .with("severity", finding.severity().name().toLowerCase(Locale.ROOT))
+                        .with("where", finding.where())
+                        .with("what", finding.what())
+                        .with("remedy", remedy(finding)))
+                .toList();
     }
 
     /// Combines equal findings of several places.

@@ -2,13 +2,13 @@ package io.quorate.shell.commands;
 
 import io.quorate.admin.Fields;
 import io.quorate.command.CommandException;
+import io.quorate.runtime.Version;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.LineSplitter;
 import io.quorate.shell.session.ShellSession;
 import java.util.List;
-import java.util.Optional;
 
 /// The commands for the shell and its session.
 public final class SessionCommands {
@@ -115,7 +115,6 @@ public final class SessionCommands {
     }
 
     public static String ownVersion() {
-        return Optional.ofNullable(SessionCommands.class.getPackage().getImplementationVersion())
-                .orElse("built from a checkout");
+        return Version.current().number();
     }
 }

@@ -13,10 +13,12 @@ import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.TreeImage;
 import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Command;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -74,6 +76,29 @@ final class BackupTest extends OnTestbed {
         asItWas.stop();
         Ensemble asItHadBeen = restored(1, other, moment);
         assertThat(TreeImage.through(asItHadBeen.member(1)).differences(early)).isEmpty();
+    }
+
+    @Test
+    @Tag("long")
+    void theCommandGetsTheHeapOfTheServerAndNamesALackOfMemory() throws Exception {
+        Ensemble ensemble = testbed.ensemble(3, QUORATE, SETTINGS).start();
+        Member first = ensemble.member(1);
+        try (StockClient client = StockClient.connect(ensemble)) {
+            for (int i = 0; i < 40; i++) {
+                client.create("/large" + i, new byte[1_000_000]);
+            }
+        }
+        Files.writeString(first.directory().resolve("java.env"), "SERVER_JVMFLAGS=-Xmx2g\n");
+        Command backup = testbed.script("quorate", "backup", archive(), "--config", first.config());
+
+        assertThat(backup.with("ZK_SERVER_HEAP", "32").run().err())
+                .contains("out of memory", "ZK_SERVER_HEAP=")
+                .doesNotContain("quorum port");
+        assertThat(testbed.script("quorate", "backup", archive(), "--config", first.config())
+                        .with("CLIENT_JVMFLAGS", "-XX:+PrintCommandLineFlags")
+                        .run()
+                        .succeeded())
+                .contains("MaxHeapSize=" + (2L << 30), "Complete up to");
     }
 
     /// For pipes: `quorate backup - --config zoo.cfg | gzip > today.gz`.

@@ -69,6 +69,12 @@ final class ChartTest {
         return config;
     }
 
+    @Test
+    void oldBackupsAreDeletedOnlyOnRequest() {
+        assertThat(helm("a", "backup.claim=b").succeeded()).contains("CronJob").doesNotContain("--keep");
+        assertThat(helm("a", "backup.claim=b,backup.keep=30d").succeeded()).containsPattern("--keep\\W+30d");
+    }
+
     private static JsonNode only(List<JsonNode> documents, String kind) {
         return documents.stream()
                 .filter(document -> document.path("kind").asText().equals(kind))

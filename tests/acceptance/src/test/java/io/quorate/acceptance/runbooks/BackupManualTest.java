@@ -33,7 +33,6 @@ final class BackupManualTest extends OnTestbed {
     private final List<Integer> clientPorts =
             Stream.generate(Ports::reserve).limit(IDS.size()).toList();
 
-    private final int temporaryPort = Ports.reserve();
     private String zxid = EXAMPLE_ZXID;
 
     private Path home(int id) {
@@ -50,6 +49,9 @@ final class BackupManualTest extends OnTestbed {
             Archive.shareClassCaches(home(id));
             Path data = Files.createDirectory(home(id).resolve("data"));
             Files.writeString(data.resolve("myid"), id + "\n");
+            Files.writeString(
+                    home(id).resolve("conf/zookeeper-env.sh"),
+                    "export ZOOPIDFILE='%s/server.pid' ZK_SERVER_HEAP=256\n".formatted(home(id)));
             Files.writeString(
                     home(id).resolve("conf/zoo.cfg"), """
                     tickTime=2000
@@ -68,17 +70,14 @@ final class BackupManualTest extends OnTestbed {
     @AfterEach
     void stopServers() {
         IDS.forEach(id -> command(id, "bin/zkServer.sh stop").run());
-        var _ = command(1, "[ ! -d past ] || bin/zkServer.sh stop \"$PWD/past/zoo.cfg\"")
-                .run();
     }
 
     private Command command(int id, String line) {
-        String here = line.replace("2199", Integer.toString(temporaryPort))
-                .replace("zk1:2181", "127.0.0.1:" + clientPorts.getFirst())
-                .replace("/backups/ours", testbed.directory() + "/backup")
-                .replace("/var/lib/zookeeper", home(id) + "/data")
-                .replace(EXAMPLE_ZXID, zxid);
+        String here =
+                line.replace("/backups/ours", testbed.directory() + "/backup").replace(EXAMPLE_ZXID, zxid);
         return Flavor.withTestJvmFlags(Command.of("bash", "-o", "pipefail", "-c", here))
+                .with("PATH", home(id).resolve("bin") + ":" + System.getenv("PATH"))
+                .withInput("y")
                 .in(home(id));
     }
 
@@ -91,9 +90,13 @@ final class BackupManualTest extends OnTestbed {
             text.lines()
                     .filter(line -> line.startsWith("    "))
                     .forEach(line ->
-                            printed.append(command(id, line.strip()).run().succeeded()));
+                            printed.append(printedBy(command(id, line.strip()).run())));
         }
         return printed.toString();
+    }
+
+    private static String printedBy(Command.Outcome outcome) {
+        return outcome.succeeded() + outcome.err();
     }
 
     private void findFirstDeletion(String step) {
@@ -165,8 +168,7 @@ final class BackupManualTest extends OnTestbed {
             ZKUtil.deleteRecursive(client.zk(), "/app", 10);
             client.create("/later");
 
-            findFirstDeletion(steps[2]);
-            String _ = type(sections[2]);
+            assertThat(type(sections[3])).contains("/app is back.");
 
             assertThat(client.zk().getChildren("/", false)).contains("later");
             assertThat(client.zk().getChildren("/app", false)).containsExactly("important");

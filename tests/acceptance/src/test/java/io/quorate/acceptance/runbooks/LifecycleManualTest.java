@@ -178,15 +178,7 @@ final class LifecycleManualTest extends OnTestbed {
         assertThat(first.ask("cond")).contains("writes_lost");
 
         Runbook kept = section("Get kept znodes back");
-        kept.replace("2199", String.valueOf(standalone.clientPort()));
-        try {
-            String _ = kept.typeOn(first);
-            String _ = kept.typeOn(first);
-        } finally {
-            var _ = machines.command(first, "bin/zkServer.sh stop \"$PWD/kept/zoo.cfg\"")
-                    .run();
-        }
-        String _ = kept.confirmOn(first);
+        assertThat(kept.typeOn(first, "y")).contains("/app is back.");
         assertHaveData(ensemble.members());
     }
 

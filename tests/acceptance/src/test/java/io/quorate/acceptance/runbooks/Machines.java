@@ -9,6 +9,7 @@ import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.TreeImage;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
+import io.quorate.harness.Ports;
 import io.quorate.harness.Srvr;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Makes the directory of each member look like an installation on a machine of its own, with `bin`, `conf` and `logs`.
+/// The installation has a past: its environment files set what only the server may use.
 final class Machines implements AutoCloseable {
     private final Ensemble ensemble;
 
@@ -27,7 +29,20 @@ final class Machines implements AutoCloseable {
             Files.createSymbolicLink(
                     home.resolve("bin"), Archive.unpackedOnce().resolve("bin").toAbsolutePath());
             Files.createSymbolicLink(home.resolve("conf"), Path.of("."));
+            Files.writeString(home.resolve("zookeeper-env.sh"), """
+                    export ZOOPIDFILE='%s' ZOO_LOG_DIR='%s'
+                    export JMXPORT=%d JMXHOSTNAME=127.0.0.1
+                    """.formatted(
+                            pidFile(member), home.resolve("logs"), Ports.reserve()));
+            Files.writeString(home.resolve("java.env"), """
+                    ZK_SERVER_HEAP=192
+                    SERVER_JVMFLAGS="$SERVER_JVMFLAGS -Xlog:gc:file=gc.log -Dcom.sun.management.jmxremote.host=127.0.0.1"
+                    """);
         }
+    }
+
+    private static Path pidFile(Member member) {
+        return member.directory().resolve("server.pid");
     }
 
     /// A command line on one machine. The example hosts, ports, directories and `ID` are replaced by the test's.
@@ -35,7 +50,7 @@ final class Machines implements AutoCloseable {
         String here = line.replace("/var/lib/quorate", member.dataDirectory().toString())
                 .replace("/etc/quorate", member.directory().toString())
                 .replace("localhost:8080", "127.0.0.1:" + member.adminPort())
-                .replace(" ID ", " " + member.id() + " ");
+                .replaceAll(" ID\\b", " " + member.id());
         for (Member other : ensemble.members()) {
             here = here.replace("zk" + other.id() + ":2181", other.address())
                     .replace("server.%d=zk%d:2888:3888".formatted(other.id(), other.id()), other.line());
@@ -43,9 +58,7 @@ final class Machines implements AutoCloseable {
         assertThat(here).as("an address that is not the test's").doesNotContainPattern("zk\\d|:(2181|8080)\\b");
         return Flavor.withTestJvmFlags(Command.of("bash", "-o", "pipefail", "-c", here))
                 .with("ZOOCFGDIR", member.directory().resolve("conf").toString())
-                .with("ZOO_LOG_DIR", member.directory().resolve("logs").toString())
-                .with("ZK_SERVER_HEAP", "192")
-                .with("JMXDISABLE", "true")
+                .with("PATH", member.directory().resolve("bin") + ":" + System.getenv("PATH"))
                 .in(member.directory());
     }
 
@@ -57,7 +70,7 @@ final class Machines implements AutoCloseable {
     /// The process that `zkServer.sh` has started, if it runs.
     Optional<ProcessHandle> process(Member member) {
         try {
-            String pid = Files.readString(member.dataDirectory().resolve("zookeeper_server.pid"));
+            String pid = Files.readString(pidFile(member));
             String config = member.directory().resolve("conf/zoo.cfg").toString();
             // The server may have ended, and its id may belong to another process now.
             return ProcessHandle.of(Long.parseLong(pid))

@@ -23,7 +23,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.apache.zookeeper.KeeperException.BadArgumentsException;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.data.Stat;
@@ -44,6 +43,14 @@ final class RunbooksTest extends OnTestbed {
         var all = new HashMap<>(Map.of("snapCount", "100", "preAllocSize", "64"));
         all.putAll(settings);
         ensemble = testbed.ensemble(3, Flavor.QUORATE, all);
+        for (Member member : ensemble.members()) {
+            // Real machines have one client port, so that one address leads to the others.
+            String text = Files.readString(member.config());
+            for (Member listed : ensemble.members()) {
+                text = text.replace(listed.line(), listed.specification("participant"));
+            }
+            Files.writeString(member.config(), text);
+        }
         machines = testbed.closing(new Machines(ensemble));
         third = ensemble.member(3);
         others = ensemble.allExcept(third);
@@ -230,7 +237,7 @@ final class RunbooksTest extends OnTestbed {
     void theDiskIsFull() throws Exception {
         install(Map.of("purgeWhenDiskIsLow", "false"));
         Volume volume = testbed.volume(third, 64 * 1024);
-        // The server's process is found by a file on the volume, so it must end first.
+        // The server must end before its volume is unmounted.
         Machines _ = testbed.closing(machines);
         startTheOthers();
         third.asProcess().start();
@@ -293,39 +300,22 @@ final class RunbooksTest extends OnTestbed {
     @Tag("long")
     void aScriptHasDeletedEverything() throws Exception {
         install(Map.of());
-        List<Member> all = ensemble.members();
-        all.forEach(machines::start);
-        machines.awaitServing(all);
-        TreeImage wanted = write(all, "/app", 250);
-        long deletedAt;
-        try (StockClient client = StockClient.connect(all)) {
+        startAll();
+        TreeImage wanted = write(others, "/app", 250);
+        ProcessHandle server = machines.process(third).orElseThrow();
+        try (StockClient client = StockClient.connect(third)) {
             ZKUtil.deleteRecursive(client.zk(), "/app", 0);
-            deletedAt = client.zk().exists("/", false).getPzxid();
+            client.create("/later");
         }
-        // Each server must have the first deletion in its log.
-        machines.assertEachHas(TreeImage.through(third));
 
-        // As after an earlier use of the runbook.
-        Files.createDirectories(third.dataDirectory().resolve("version-2.old"));
         var runbook = new Runbook("A script has deleted everything", machines);
-        String zxid = Pattern.compile("zxid (0x\\w+)")
-                .matcher(runbook.typeOn(third))
-                .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1);
-        runbook.replace("0x10000002a", zxid);
-        String _ = runbook.typeOn(all);
-        List<String> restored = runbook.typeOn(all)
-                .lines()
-                .filter(line -> line.startsWith("Restored the state of "))
-                .map(line -> line.substring(line.indexOf("zxid")))
-                .toList();
-        assertThat(restored).hasSize(3).containsOnly(restored.getFirst());
-        String _ = runbook.typeOn(all);
-        machines.awaitServing(all);
+        assertThat(runbook.typeOn(third, "y"))
+                .contains("To create at " + third.address() + ": 250 znodes", "/app is back.");
         assertThat(runbook.confirmOn(third)).contains("249-");
-        machines.assertEachHas(wanted);
-        assertThat(write(all, "/later", 1).at("/later").stat().getCzxid()).isGreaterThan(deletedAt);
+
+        TreeImage restored = TreeImage.through(ensemble.member(1));
+        assertThat(restored.below("/app")).containsOnlyKeys(wanted.below("/app").keySet());
+        assertThat(restored.at("/later")).isNotNull();
+        assertThat(machines.process(third)).contains(server);
     }
 }

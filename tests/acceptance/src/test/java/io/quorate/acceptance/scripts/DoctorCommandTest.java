@@ -119,7 +119,7 @@ final class DoctorCommandTest extends OnTestbed {
 
     @Test
     void invalidArgumentsAreRejected() {
-        assertThat(doctor().exitCode()).isEqualTo(2);
+        assertThat(doctor("--repair", "--json").exitCode()).isEqualTo(2);
         assertThat(doctor("nowhere.cfg").err()).isEqualTo("nowhere.cfg is not a file.\n");
         assertThat(doctor("--server", "127.0.0.1:x").exitCode()).isEqualTo(2);
     }

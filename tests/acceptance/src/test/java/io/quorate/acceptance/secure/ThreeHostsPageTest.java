@@ -72,8 +72,6 @@ final class ThreeHostsPageTest extends OnTestbed {
     private Command typed(Path directory, String block) {
         String local = PORT.matcher(block)
                 .replaceAll(port -> Integer.toString(Integer.parseInt(port.group()) + portOffset))
-                // The hosts share a machine, so none can listen at all addresses.
-                .replaceAll("=(zk\\d)(:\\d+:\\d+;;)", "=$1$2$1:")
                 .replaceAll("\\bzk(\\d)", "127.0.0.$1")
                 .replaceAll(" -[ogu] quorate", "")
                 .replace("/etc/quorate", "etc")
@@ -84,6 +82,7 @@ final class ThreeHostsPageTest extends OnTestbed {
                                 + portOffset);
         return Flavor.withTestJvmFlags(Command.of("bash", "-c", STAND_INS + local))
                 .with("PATH", Archive.unpackedOnce().resolve("bin").toAbsolutePath() + ":" + System.getenv("PATH"))
+                .with("ZOOCFGDIR", directory.resolve("etc").toString())
                 .in(directory);
     }
 
@@ -143,6 +142,7 @@ final class ThreeHostsPageTest extends OnTestbed {
                         .run()
                         .succeeded())
                 .contains("x509 CN=kafka");
+        operateRemotely();
         renewUnderAClient();
 
         String _ = asOperator(blocks.remove());
@@ -170,6 +170,18 @@ final class ThreeHostsPageTest extends OnTestbed {
                 "all servers are well", () -> assertThat(asOperator(block)).contains("leader"));
         variables = block.replaceAll("(?m)^ *quorate .*\n", "");
         assertThat(on(1, blocks.remove())).doesNotContain("WARNING");
+    }
+
+    /// The token of the admin ports is not given, and one address is.
+    private void operateRemotely() {
+        String one = "export QUORATE_SERVER=zk2:2281\n";
+        assertThat(asOperator(one + "quorate leader 1; quorate leader 3")).contains("Server 3 is the leader now");
+        Eventually.passes(
+                "all are in sync",
+                () -> assertThat(asOperator(one + "quorate status --all")).contains(address(1), address(3)));
+        assertThat(asOperator(one + "quorate clients limit x509:CN=kafka 5; quorate clients undo x509:CN=kafka"))
+                .contains("is limited");
+        assertThat(on(1, "quorate members")).containsPattern("3 +127.0.0.3 +leader +yes");
     }
 
     private void renewUnderAClient() throws Exception {

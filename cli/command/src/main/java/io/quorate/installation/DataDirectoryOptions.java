@@ -1,11 +1,14 @@
-package io.quorate.command;
+package io.quorate.installation;
 
+import io.quorate.command.ConfigOption;
+import io.quorate.command.DirectoryOptions;
 import io.quorate.runtime.configuration.ConfigText;
 import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.storage.directory.DataDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -18,6 +21,16 @@ public final class DataDirectoryOptions {
 
     @Mixin
     private DirectoryOptions directories = new DirectoryOptions();
+
+    /// The value of `--data`, if there is one.
+    public Optional<Path> named() {
+        return Optional.ofNullable(directories.data());
+    }
+
+    /// The value of `--log`, if there is one.
+    public Optional<Path> namedLog() {
+        return Optional.ofNullable(directories.log());
+    }
 
     /// The directory that holds the snapshots.
     ///
@@ -40,7 +53,9 @@ public final class DataDirectoryOptions {
     }
 
     private @Nullable Path setting(CommandLine command, String key) {
-        Path file = config.file();
+        Path file = config.file() != null
+                ? config.file()
+                : Installation.serverConfig().orElse(null);
         if (file == null) {
             return null;
         }

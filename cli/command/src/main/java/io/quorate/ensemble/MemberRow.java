@@ -1,0 +1,111 @@
+package io.quorate.ensemble;
+
+import io.quorate.admin.Fields;
+import io.quorate.client.ServerAddress;
+import io.quorate.command.PrintableText;
+import io.quorate.conditions.ObservedState;
+import io.quorate.model.Zxid;
+import io.quorate.probe.RunningServer;
+import io.quorate.zab.quorum.EnsembleConfig;
+import io.quorate.zab.quorum.Member;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// One line of `quorate members`.
+///
+/// @param id null for a standalone server
+/// @param lag how many txns it is behind the newest server; null if that is unknown
+/// @param address of its client port; null if it is unknown
+record MemberRow(
+        @Nullable Long id,
+        String host,
+        String role,
+        boolean votes,
+        @Nullable Long lag,
+        @Nullable ServerAddress address) {
+    /// The members by id, and then the named servers that are none.
+    static List<MemberRow> all(Discovery found) {
+        Zxid highest = RunningServer.highestZxid(found.replies());
+        List<MemberRow> rows = new ArrayList<>();
+        EnsembleConfig config = found.config();
+        for (Member member :
+                config == null ? List.<Member>of() : config.members().values()) {
+            Optional<FoundServer> server = found.serverOf(member.server());
+            rows.add(new MemberRow(
+                    member.server().value(),
+                    found.hostOf(member.server()).orElse(""),
+                    server.map(one -> role(one.state())).orElse("unknown"),
+                    member.votes(),
+                    server.map(one -> lag(one, highest)).orElse(null),
+                    server.map(FoundServer::address).orElse(null)));
+        }
+        for (FoundServer one : found.servers()) {
+            boolean isAlone = one.state() == ObservedState.STANDALONE;
+            if (isAlone || found.isOutside(one)) {
+                rows.add(new MemberRow(
+                        one.id() == null ? null : one.id().value(),
+                        one.address().host(),
+                        isAlone ? "standalone" : "removed",
+                        isAlone,
+                        lag(one, highest),
+                        one.address()));
+            }
+        }
+        return rows;
+    }
+
+    private static String role(ObservedState state) {
+        return switch (state) {
+            case LEADER, DEDICATED_LEADER -> "leader";
+            case FOLLOWER -> "follower";
+            case OBSERVER -> "observer";
+            case STANDALONE -> "standalone";
+            case READ_ONLY, LOOKING -> "looking";
+            case TIMED_OUT, DOWN -> "unreachable";
+            case REFUSES_TLS, CLOSES_CONNECTIONS, NOT_WHITELISTED, UNRECOGNIZED -> "unknown";
+        };
+    }
+
+    /// A server in an earlier epoch lacks at least the txns of the current one.
+    private static @Nullable Long lag(FoundServer found, Zxid highest) {
+        return found.server()
+                .zxid()
+                .map(own -> highest.counter() - (own.epoch() == highest.epoch() ? own.counter() : 0))
+                .orElse(null);
+    }
+
+    Fields fields() {
+        return new Fields()
+                .with("id", id)
+                .with("host", host)
+                .with("role", role)
+                .with("votes", votes)
+                .with("lag", lag)
+                .with("address", address);
+    }
+
+    static List<String> table(List<MemberRow> rows) {
+        int hostWidth = rows.stream().mapToInt(row -> row.host.length()).reduce(4, Math::max);
+        String format = "%-3s %-" + hostWidth + "s  %-11s  %-4s  %5s  %s";
+        return Stream.concat(
+                        Stream.of(format.formatted("id", "host", "role", "vote", "lag", "client address")),
+                        rows.stream()
+                                .map(row -> format.formatted(
+                                        text(row.id),
+                                        row.host,
+                                        row.role,
+                                        row.votes ? "yes" : "no",
+                                        text(row.lag),
+                                        text(row.address))))
+                .map(PrintableText::of)
+                .toList();
+    }
+
+    private static String text(@Nullable Object value) {
+        return Objects.toString(value, "-");
+    }
+}

@@ -84,6 +84,24 @@ class HoldLimitsTest {
         assertThat(ensemble.passUntil(() -> !client.isConnected())).isEqualTo(800);
     }
 
+    /// As with slow disks, for which the followers wait for `syncLimit` before they elect.
+    @Test
+    void aLateHoldLastsWhileTheElectedLeaderBeginsItsEpoch() {
+        ensemble.begin();
+        TestClient client = ensemble.open(1, 30_000);
+        List.of(1L, 2L, 3L).forEach(id -> ensemble.server(id).post(new Event.PatienceChanged(true)));
+        ensemble.partition(3, 1, 2);
+        ensemble.passUntil(() -> ensemble.status(1).holding());
+
+        ensemble.stuckDisks.add(2L);
+        ensemble.pass(1400);
+        assertThat(ensemble.serves(1)).isFalse();
+        ensemble.stuckDisks.clear();
+        ensemble.passUntilServing(1);
+
+        assertThat(client.isConnected()).isTrue();
+    }
+
     @Test
     void withoutAHoldClientsAreDisconnectedAtOnce() {
         ensemble.failover = new FailoverSettings(0, 800);

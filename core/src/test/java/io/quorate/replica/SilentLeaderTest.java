@@ -286,6 +286,20 @@ class SilentLeaderTest {
     }
 
     @Test
+    void afterLongGapsASlowWinnerIsNotGivenUp() {
+        ensemble.begin();
+        IntStream.of(550, 900).forEach(this::delayAllPackets);
+        ensemble.stuckDisks.add(2L);
+        ensemble.kill(3);
+
+        ensemble.pass(3000);
+        ensemble.stuckDisks.clear();
+        ensemble.passUntilServing(1, 2);
+
+        assertThat(ensemble.explanations(1)).doesNotContain("no longer follows 2");
+    }
+
+    @Test
     void gapCountsHalfAfterThirtySeconds() {
         ensemble.begin();
         IntStream.of(550, 900, 1500).forEach(this::delayAllPackets);

@@ -24,6 +24,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -73,9 +74,14 @@ final class Hold {
 
     private final boolean hadObserverMaster;
     private final long startedAtNanos;
+    private final long maxNanos;
     private final Timer handshakeWait = new Timer(Timeout.HELD_HANDSHAKES);
     private final MissedTxns missed;
     private final ArrayDeque<Deadline> deadlines = new ArrayDeque<>();
+
+    /// The clients that are past their deadlines, and stay because a leader has been elected.
+    private final PriorityQueue<Deadline> extended = new PriorityQueue<>(Comparator.comparingLong(Deadline::nanos));
+
     private final Map<ConnectionId, List<Event.ClientRequest>> requests = new LinkedHashMap<>();
     private final Map<ConnectionId, Event.ClientHandshake> handshakes = new LinkedHashMap<>();
 
@@ -99,7 +105,7 @@ final class Hold {
 
         hadObserverMaster = lost.hasObserverMaster();
         startedAtNanos = clock.nowNanos();
-        long maxNanos = TimeUnit.MILLISECONDS.toNanos(settings.failover().maxHoldMillis());
+        maxNanos = TimeUnit.MILLISECONDS.toNanos(settings.failover().maxHoldMillis());
         handshakeWait.start(startedAtNanos, Math.min(HANDSHAKE_NANOS, maxNanos));
         missed = new MissedTxns(history.tree(), settings.maxMissedTxnBytes());
         restartHandshakes();
@@ -195,9 +201,19 @@ final class Hold {
     }
 
     /// Closes the connections that cannot wait any longer.
-    void expire() {
+    ///
+    /// @param isElected whether the election has ended. With slow disks, the epoch then begins seconds later, but a
+    ///     client would not be served sooner anywhere else
+    void expire(boolean isElected) {
         while (!deadlines.isEmpty() && deadlines.getFirst().nanos() <= clock.nowNanos()) {
             Client client = clients.byConnection(deadlines.removeFirst().connection());
+            if (client != null) {
+                extended.add(new Deadline(
+                        startedAtNanos + Math.min(maxNanos, client.timeoutNanos() / 6), client.connection()));
+            }
+        }
+        while (!extended.isEmpty() && (!isElected || extended.element().nanos() <= clock.nowNanos())) {
+            Client client = clients.byConnection(extended.remove().connection());
             if (client != null) {
                 close(client, "no leader was found in time");
             }
@@ -221,9 +237,12 @@ final class Hold {
     }
 
     long wakeAtNanos() {
-        long clientNanos =
-                deadlines.isEmpty() ? Long.MAX_VALUE : deadlines.getFirst().nanos();
+        long clientNanos = Math.min(nanosOf(deadlines.peek()), nanosOf(extended.peek()));
         return takesHandshakes() ? Math.min(handshakeWait.atNanos(), clientNanos) : clientNanos;
+    }
+
+    private static long nanosOf(@Nullable Deadline deadline) {
+        return deadline == null ? Long.MAX_VALUE : deadline.nanos();
     }
 
     // ---- catching up

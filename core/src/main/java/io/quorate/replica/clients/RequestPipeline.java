@@ -224,11 +224,13 @@ public final class RequestPipeline {
 
     /// Ends the hold of clients that cannot wait longer. While serving, expires local sessions and retries deferred
     /// reads.
-    public void onTick() {
+    ///
+    /// @param isElected whether this server leads or follows, even if the epoch has not begun
+    public void onTick(boolean isElected) {
         confirmations.onTick();
         replies.onTick(clock.nowNanos());
         if (hold != null) {
-            hold.expire();
+            hold.expire(isElected);
             if (hold.isOver()) {
                 close();
             }

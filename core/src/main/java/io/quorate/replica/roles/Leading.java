@@ -87,7 +87,8 @@ public final class Leading implements Role {
         if (failure != null) {
             outbox.explain(Sentence.of("no longer leads: %s", failure));
             if (shouldLetOthersElect()) {
-                return Looking.asElector(context, pipeline);
+                context.leaderTimeout().onUnreached();
+                return new Looking(context, pipeline);
             }
             return leadership.heartbeats().isQuorumSilent()
                     ? Looking.afterSilence(context, pipeline)

@@ -91,14 +91,6 @@ public final class Looking implements Role {
         return looking;
     }
 
-    /// For a while, this server votes only for others that have its whole history.
-    static Looking asElector(ServerContext context, RequestPipeline pipeline) {
-        Looking looking = new Looking(context, pipeline);
-        looking.candidacyDelay.start(
-                context.clock().nowNanos(), context.settings().failover().handOverNanos());
-        return looking;
-    }
-
     /// For a server whose right to vote has changed. It withdraws its vote at once, even if its disk is busy.
     static Looking withoutVote(ServerContext context, RequestPipeline pipeline) {
         Looking looking = new Looking(context, pipeline);
@@ -117,6 +109,11 @@ public final class Looking implements Role {
                             TimeUnit.MILLISECONDS.toNanos(settings.failover().maxHoldMillis()))
                     : 0;
             readOnlyDelay.start(clock.nowNanos(), Math.max(heldNanos, TimeUnit.MILLISECONDS.toNanos(graceMillis)));
+        }
+        if (context.leaderTimeout().wasUnreached()) {
+            // For a while, this server votes only for others that have its whole history. Two such servers would
+            // otherwise win in turn.
+            candidacyDelay.start(clock.nowNanos(), settings.failover().handOverNanos());
         }
         context.outbox().emit(new Effect.StateChanged(ServerState.LOOKING, "looking"));
         return advance();

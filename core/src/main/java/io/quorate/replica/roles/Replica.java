@@ -176,7 +176,7 @@ public final class Replica {
                 context.listening().advance();
                 context.leaderTimeout().longSteps().onTick();
                 context.memory().onTick();
-                pipeline.onTick();
+                pipeline.onTick(!(role instanceof Looking));
             }
             case Event.ClientHandshake handshake -> pipeline.onHandshake(handshake);
             case Event.ClientRequest request -> pipeline.onRequest(request);

@@ -48,7 +48,9 @@ public final class LeaderTimeout {
 
     private final RecentDelay pauses = new RecentDelay(HALF_LIFE_NANOS);
     private final RecentDelay changes = new RecentDelay(HALF_LIFE_NANOS);
+    private final RecentDelay gaps = new RecentDelay(Silence.HALF_LIFE_NANOS);
     private boolean isPatient;
+    private boolean wasUnreached;
     private boolean rejoinsSlowly;
     private long estimatedAtNanos = Long.MIN_VALUE;
 
@@ -96,6 +98,11 @@ public final class LeaderTimeout {
         return settings.get().failover().leaderTimeoutNanos();
     }
 
+    /// A peer was slow, but has answered in the end. The next leader may be as slow.
+    void onGap(long gapNanos) {
+        gaps.add(gapNanos, clock.nowNanos());
+    }
+
     /// @param gapNanos the longest recent gap between two packets of the peer
     long grownNanos(long gapNanos) {
         long silenceNanos = Math.max(gapNanos, pauses.nanosAt(clock.nowNanos()));
@@ -116,7 +123,8 @@ public final class LeaderTimeout {
     /// The other servers do not see this server's disk, so they are told to wait.
     private void estimateRejoin() {
         // The lower bound keeps a disk near the limit from changing the answer each time.
-        boolean isSlow = changeNanos() > (rejoinsSlowly ? SLOW_CHANGE_NANOS / 2 : SLOW_CHANGE_NANOS);
+        boolean isSlow = Math.max(changeNanos(), disk.waitedNanos())
+                > (rejoinsSlowly ? SLOW_CHANGE_NANOS / 2 : SLOW_CHANGE_NANOS);
         if (isSlow != rejoinsSlowly) {
             rejoinsSlowly = isSlow;
             outbox.emit(new Effect.RejoinEstimated(isSlow));
@@ -189,7 +197,9 @@ public final class LeaderTimeout {
             doublings++;
         }
         electedAtNanos = clock.nowNanos();
-        long nanos = Math.max(failover.handOverNanos() << doublings, MARGIN * changeNanos());
+        // A connection and its first packet are two round trips.
+        long expectedNanos = Math.max(changeNanos(), 2 * gaps.nanosAt(clock.nowNanos()));
+        long nanos = Math.max(failover.handOverNanos() << doublings, MARGIN * expectedNanos);
         boolean applies = failover.detectsSilence()
                 && nanos < clock.ticksNanos(settings.get().initLimitTicks());
         long patienceNanos = applies ? nanos : Timer.NEVER;
@@ -197,7 +207,18 @@ public final class LeaderTimeout {
         return patienceNanos;
     }
 
+    /// This server has won an election, and no follower has connected.
+    public void onUnreached() {
+        wasUnreached = true;
+    }
+
+    /// Whether that has happened since this server was last synchronized.
+    public boolean wasUnreached() {
+        return wasUnreached;
+    }
+
     public void onSynchronized() {
+        wasUnreached = false;
         // A start, a rejoin and a return after a long absence say nothing about the next change.
         if (establishedAtNanos > clock.nowNanos() - syncLimitNanos() && history.currentEpoch() > establishedEpoch) {
             changes.add(clock.nowNanos() - Math.max(electedAtNanos, establishedAtNanos), clock.nowNanos());

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 /// Measures how long a peer has sent nothing, and compares that with the {@link LeaderTimeout}.
 public final class Silence {
     /// A gap counts half after this time.
-    private static final long HALF_LIFE_NANOS = TimeUnit.SECONDS.toNanos(30);
+    static final long HALF_LIFE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final ListeningTime time;
     private final LeaderTimeout learned;
@@ -24,6 +24,7 @@ public final class Silence {
         long gapNanos = time.nanos() - lastPacketNanos;
         if (LeaderTimeout.MARGIN * gapNanos > minTimeoutNanos()) {
             gaps.add(gapNanos, time.nanos());
+            learned.onGap(gapNanos);
         }
         restart();
     }

@@ -177,6 +177,7 @@ final class HoldChecker implements SimulationListener {
     }
 
     private void checkDeadlines(ServerId server) {
+        long minNanos = roles.before(server).state() == ServerState.LOOKING ? minHoldNanos : maxHoldNanos;
         connections.forEach((id, connection) -> {
             long activeNanos = Math.max(
                     Math.min(connection.lastRequestNanos, lastServedNanos),
@@ -185,7 +186,7 @@ final class HoldChecker implements SimulationListener {
                     lastServedNanos + maxHoldNanos,
                     Math.max(
                             activeNanos + connection.timeoutNanos * 2 / 3,
-                            lastServedNanos + Math.min(minHoldNanos, connection.timeoutNanos / 6)));
+                            lastServedNanos + Math.min(minNanos, connection.timeoutNanos / 6)));
             if (!connection.readOnly && nowNanos > deadlineNanos) {
                 throw Guarantee.I_HOLD_BOUND.violation(
                         "server %s still holds connection %s at %s ns of its clock, but had to close it at %s ns",

@@ -130,6 +130,23 @@ final class EarlyElectionScenarioTest {
     }
 
     @Test
+    void twoWinnersWithBlockedQuorumPortsDoNotWinInTurn() {
+        Scenario scenario = started(Scenario.withFailover(3, _ -> {}));
+        if (!scenario.isLeading(1)) {
+            scenario.faults().handOver(scenario.leader(), 1);
+        }
+        scenario.pass(2);
+        scenario.drop(2, Match.emits(Effect.AcceptLearners.class));
+        scenario.drop(3, Match.emits(Effect.AcceptLearners.class));
+
+        scenario.faults().freeze(1, 1500);
+        scenario.pass(15);
+
+        scenario.awaitServing(1, 2, 3);
+        assertThat(scenario.leader()).isOne();
+    }
+
+    @Test
     void slowDisksMakeTheEnsembleWaitLongerForItsLeader() {
         Scenario scenario = started(Scenario.withFailover(3, settings -> settings.flushMicros = 100_000));
         int leader = scenario.leader();

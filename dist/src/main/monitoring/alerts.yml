@@ -211,6 +211,17 @@ groups:
             Old snapshots and logs fill the disk. Check the permissions of dataDir and dataLogDir.
           runbook: docs/troubleshooting.md#the-disk-is-full
 
+      - alert: QuorateElectionAtRisk
+        expr: condition_active{key="election_at_risk"} == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} might not get through an election"
+          description: >-
+            Its log names the cause: credentials, a link or dataDir. Repair that before you stop a server.
+          runbook: docs/troubleshooting.md#servers-cannot-connect
+
       - alert: QuorateSlowFlushes
         expr: condition_active{key="slow_flushes"} == 1
         for: 10m

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -15,6 +16,7 @@ import java.util.function.Consumer;
 import javax.security.auth.Subject;
 import javax.security.auth.kerberos.KerberosPrincipal;
 import javax.security.auth.kerberos.KerberosTicket;
+import javax.security.auth.kerberos.KeyTab;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
@@ -151,6 +153,18 @@ public final class Login implements AutoCloseable {
                         .getName();
     }
 
+    /// False if the keytab has lost the keys of the principal. Java reads it again for each login that it accepts.
+    public boolean hasKeys() {
+        Subject current = subject;
+        if (current == null) {
+            return true;
+        }
+        KerberosPrincipal own =
+                current.getPrincipals(KerberosPrincipal.class).iterator().next();
+        Set<KeyTab> keytabs = current.getPrivateCredentials(KeyTab.class);
+        return keytabs.isEmpty() || keytabs.stream().anyMatch(keytab -> keytab.getKeys(own).length > 0);
+    }
+
     /// The principal or user name of this process, or null if the section only lists the users that may
     /// connect.
     public @Nullable String user() {
@@ -202,8 +216,13 @@ public final class Login implements AutoCloseable {
     /// Renews the ticket until interrupted. A login that only accepts connections has no ticket to renew.
     private void renew() {
         try {
-            for (KerberosTicket ticket = ticket(); ticket != null; ticket = ticket()) {
-                Thread.sleep(untilRenewal(ticket, Instant.now()).toMillis());
+            if (ticket() == null) {
+                return;
+            }
+            while (true) {
+                // Java removes a ticket that has expired, as during a long failure of the KDC.
+                KerberosTicket ticket = ticket();
+                Thread.sleep((ticket == null ? renewal.leastPause() : untilRenewal(ticket, Instant.now())).toMillis());
                 renewOnce();
             }
         } catch (InterruptedException ignored) {
@@ -247,7 +266,7 @@ public final class Login implements AutoCloseable {
     /// Returns the ticket-granting ticket, or null if there is none.
     private @Nullable KerberosTicket ticket() {
         return Objects.requireNonNull(subject).getPrivateCredentials(KerberosTicket.class).stream()
-                .filter(ticket -> ticket.getServer().getName().startsWith("krbtgt/"))
+                .filter(ticket -> String.valueOf(ticket.getServer()).startsWith("krbtgt/"))
                 .findFirst()
                 .orElse(null);
     }

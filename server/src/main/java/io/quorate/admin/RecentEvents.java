@@ -11,9 +11,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,8 @@ public final class RecentEvents {
     private volatile PeerFailures electionFailures = PeerFailures.ofElectionPort();
     private volatile PeerFailures quorumFailures = PeerFailures.ofQuorumPort();
     private volatile PeerFailures learnerFailures = PeerFailures.ofQuorumPort();
+
+    private final Map<String, String> electionRisks = new ConcurrentSkipListMap<>();
 
     public RecentEvents() {
         add("start", Sentence.of("The server starts."), new Fields());
@@ -124,6 +128,16 @@ public final class RecentEvents {
     public List<PeerFailures.Current> peerFailures() {
         return Stream.concat(electionFailures.current().stream(), quorumFailures.current().stream())
                 .toList();
+    }
+
+    /// @param source one for each caller
+    /// @param risk why an election could fail here; null if that caller knows no reason
+    public void setElectionRisk(String source, @Nullable String risk) {
+        electionRisks.compute(source, (ignored, former) -> risk);
+    }
+
+    public List<String> electionRisks() {
+        return List.copyOf(electionRisks.values());
     }
 
     /// A certificate or a login that this server has rejected lately.

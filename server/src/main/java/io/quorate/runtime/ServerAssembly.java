@@ -46,6 +46,7 @@ import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.runtime.monitoring.Monitors;
 import io.quorate.runtime.monitoring.ReadinessLog;
 import io.quorate.runtime.monitoring.ReplicaLogger;
+import io.quorate.runtime.peers.ElectionWatch;
 import io.quorate.runtime.peers.OracleFile;
 import io.quorate.runtime.peers.Peers;
 import io.quorate.runtime.rules.RuleStore;
@@ -156,6 +157,8 @@ record ServerAssembly(
         stats.attach(loop);
         if (peers != null) {
             stats.attach(peers.quorum());
+            new BackgroundTimer("election-watch", shutdown)
+                    .repeat(ElectionWatch.INTERVAL, peers.newWatch(stats.diskCondition(), directory));
             stats.certificates().watch(CertificatesInUse.Port.QUORUM, peers.encryption());
         }
         shutdown.add(() -> LogParking.run(directory, stats.committedTree()));
@@ -286,7 +289,14 @@ record ServerAssembly(
         }
         LogScanner scanner = new LogScanner(directory.log(), inbox::post, fatalErrors);
         Peers peers = new Peers(
-                stats::config, loops, inbox, scanner, stats.recentEvents(), stats::appliedTree, new LoginLog(audit));
+                stats::config,
+                loops,
+                inbox,
+                scanner,
+                stats.recentEvents(),
+                stats::appliedTree,
+                stats::status,
+                new LoginLog(audit));
         shutdown.add(peers::stop);
         peers.start();
         return peers;

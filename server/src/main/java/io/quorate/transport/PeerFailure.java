@@ -1,5 +1,6 @@
 package io.quorate.transport;
 
+import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslClosedEngineException;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.quorate.model.Sentence;
@@ -52,6 +53,10 @@ public record PeerFailure(Cause cause, String detail) {
 
     /// The reply of a KDC, for example, is only in a nested exception.
     private static String detailOf(Throwable failure) {
+        if (failure instanceof NotSslRecordException) {
+            // Its message is a hex dump.
+            return "the peer does not use TLS";
+        }
         String own = failure.getMessage() == null ? "the peer closed the connection" : failure.getMessage();
         String nested = failure.getCause() == null ? null : failure.getCause().getMessage();
         return NATIVE_CALL

@@ -104,7 +104,7 @@ public record EnsembleCheck(
             return ConditionKind.NOT_SERVING.with(
                     Sentence.of("This server serves no clients: it is still synchronizing."),
                     withCauses(
-                            Stream.ofNullable(status.leader()).toList(),
+                            status.config().voterIds(),
                             Sentence.of(
                                     "Wait. If it starts over again and again, read its log, and raise initLimit.")));
         }
@@ -193,11 +193,11 @@ public record EnsembleCheck(
                                 "Start what is down, or check the network. Replace a server that is lost for good.")));
     }
 
-    private static Condition lagging(List<ServerId> servers) {
+    private Condition lagging(List<ServerId> servers) {
         return ConditionKind.SERVER_LAGGING.with(
                 servers.size() == 1
                         ? Sentence.of("Server %s does not keep up with the writes.", servers.getFirst())
                         : Sentence.of("Servers %s do not keep up with the writes.", Amounts.list(servers)),
-                Sentence.of("Check the disk, the network and the pauses of the JVM there."));
+                withCauses(servers, Sentence.of("Check the disk, the network and the pauses of the JVM there.")));
     }
 }

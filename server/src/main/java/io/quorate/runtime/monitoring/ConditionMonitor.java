@@ -9,6 +9,7 @@ import io.quorate.admin.conditions.ConditionKind;
 import io.quorate.admin.conditions.CounterCheck;
 import io.quorate.admin.conditions.DigestMismatchCheck;
 import io.quorate.admin.conditions.DiskCheck;
+import io.quorate.admin.conditions.ElectionCheck;
 import io.quorate.admin.conditions.EnsembleCheck;
 import io.quorate.admin.conditions.FlushCheck;
 import io.quorate.admin.conditions.HeapCheck;
@@ -26,8 +27,10 @@ import io.quorate.runtime.lifecycle.ShutdownSequence;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,8 +46,10 @@ public final class ConditionMonitor {
     private final LiveServerStats stats;
     private final List<ConditionCheck> checks;
 
-    /// The last advice of each condition that has begun.
-    private final Map<String, Sentence> logged = new HashMap<>();
+    private static final int MAX_CHANGES = 10;
+
+    /// The advice that was logged for each condition that has begun.
+    private final Map<String, Set<Sentence>> logged = new HashMap<>();
 
     private long seconds;
     private List<ServerId> inSync = List.of();
@@ -97,6 +102,7 @@ public final class ConditionMonitor {
                         stats::observers,
                         membership.oracle() != null),
                 new RejoiningCheck(() -> stats.status().rejoining(), stats.recentEvents()::impasse),
+                new ElectionCheck(stats.recentEvents()::electionRisks),
                 new LostWritesCheck(lostWrites),
                 new HeapCheck(() -> stats.status().memory(), stats::grownSubtrees, membership.standalone()),
                 new CounterCheck(stats::appliedTree),
@@ -127,14 +133,16 @@ public final class ConditionMonitor {
             }
         }
         for (Condition condition : current) {
-            Sentence before = logged.put(condition.kind(), condition.advice());
-            // What a server waits for changes as other servers start.
-            if (before == null || (condition.is(ConditionKind.NOT_SERVING) && !before.equals(condition.advice()))) {
+            Set<Sentence> before = logged.computeIfAbsent(condition.kind(), ignored -> new HashSet<>());
+            boolean begins = before.isEmpty();
+            // What a server waits for changes as other servers start. If each attempt fails, it also repeats.
+            boolean mayChange = condition.is(ConditionKind.NOT_SERVING) && before.size() <= MAX_CHANGES;
+            if ((begins || mayChange) && before.add(condition.advice())) {
                 LOG.atLevel(condition.severity() == Severity.NOTE ? Level.INFO : Level.WARN)
                         .log(
                                 "Condition {} has {}: {} {}",
                                 condition.kind(),
-                                before == null ? "begun" : "changed",
+                                begins ? "begun" : "changed",
                                 condition.description(),
                                 condition.advice());
             }

@@ -1,5 +1,6 @@
 package io.quorate.runtime.peers;
 
+import io.quorate.replica.Status;
 import io.quorate.transport.PeerFailure;
 import io.quorate.transport.PeerSecurity;
 import io.quorate.transport.tls.Certificates;
@@ -35,7 +36,8 @@ final class CredentialWatch {
 
     private final PeerSecurity security;
     private final Supplier<List<String>> hosts;
-    private final Consumer<Boolean> setLacking;
+    private final Supplier<Status> statuses;
+    private final Consumer<@Nullable String> setRisk;
     private final Thread thread =
             Thread.ofPlatform().daemon().name("credentials").unstarted(this::run);
     private @Nullable FutureTask<Boolean> fetch;
@@ -47,15 +49,23 @@ final class CredentialWatch {
     /// Otherwise the peers have other trust stores, and this server cannot tell what they accept.
     private boolean hasTrustedItself;
 
+    /// The epoch in which the last renewal was found doubtful. A later epoch shows that the peers accept it.
+    private @Nullable Long doubtedInEpoch;
+
     /// @param hosts of the other voters that run
-    CredentialWatch(PeerSecurity security, Supplier<List<String>> hosts, Consumer<Boolean> setLacking) {
+    CredentialWatch(
+            PeerSecurity security,
+            Supplier<List<String>> hosts,
+            Supplier<Status> statuses,
+            Consumer<@Nullable String> setRisk) {
         this.security = security;
         this.hosts = hosts;
-        this.setLacking = setLacking;
+        this.statuses = statuses;
+        this.setRisk = setRisk;
     }
 
     void start() {
-        if (security.sasl().needsTickets() || certificates() != null) {
+        if (security.sasl().usesKerberos() || certificates() != null) {
             thread.start();
         }
     }
@@ -70,6 +80,8 @@ final class CredentialWatch {
             while (true) {
                 Thread.sleep(wasLacking ? INTERVAL_AFTER_FAILURE : INTERVAL);
                 String problem = certificateProblem();
+                problem = problem == null ? renewalProblem() : problem;
+                problem = problem == null ? security.sasl().keytabProblem() : problem;
                 problem = problem == null ? ticketProblem() : problem;
                 if (problem != null && !wasLacking) {
                     LOG.warn(
@@ -77,10 +89,8 @@ final class CredentialWatch {
                                     + " is replaced only after syncLimit",
                             problem);
                 }
-                if (wasLacking != (problem != null)) {
-                    wasLacking = problem != null;
-                    setLacking.accept(wasLacking);
-                }
+                wasLacking = problem != null;
+                setRisk.accept(problem);
             }
         } catch (InterruptedException ignored) {
             // The server stops.
@@ -129,6 +139,24 @@ final class CredentialWatch {
                 : null;
     }
 
+    private @Nullable String renewalProblem() {
+        Certificates certificates = certificates();
+        String doubt = certificates == null ? null : certificates.doubt();
+        Status status = statuses.get();
+        if (doubt != null && doubtedInEpoch == null) {
+            doubtedInEpoch = status.epoch();
+        } else if (certificates != null
+                && doubtedInEpoch != null
+                && (doubt == null || (status.isActive() && status.epoch() > doubtedInEpoch))) {
+            certificates.onAccepted();
+            doubtedInEpoch = null;
+            return null;
+        }
+        return doubt == null
+                ? null
+                : doubt + ", unless the other servers expect that. In that case, move the leader once";
+    }
+
     private @Nullable String ticketProblem() throws InterruptedException {
         if (!security.sasl().needsTickets()) {
             return null;
@@ -151,10 +179,10 @@ final class CredentialWatch {
         }
     }
 
-    /// Java waits for a silent KDC or OCSP responder for a long time.
-    private static <T> FutureTask<T> inBackground(Callable<T> check) {
+    /// For a check that can block for a long time, as with a silent KDC or OCSP responder.
+    static <T> FutureTask<T> inBackground(Callable<T> check) {
         var task = new FutureTask<>(check);
-        Thread.ofPlatform().daemon().name("credential-check").start(task);
+        Thread.ofPlatform().daemon().name("election-check").start(task);
         return task;
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.runtime.peers;
 
 import io.quorate.admin.RecentEvents;
+import io.quorate.admin.conditions.DiskCondition;
 import io.quorate.model.HostPort;
 import io.quorate.model.Invariant;
 import io.quorate.model.ServerId;
@@ -9,6 +10,7 @@ import io.quorate.protocol.peer.PeerReport;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.GuardSettings;
+import io.quorate.replica.Status;
 import io.quorate.replica.leader.Learner;
 import io.quorate.runtime.configuration.ConfiguredGuards;
 import io.quorate.runtime.configuration.ServerConfig;
@@ -17,6 +19,7 @@ import io.quorate.runtime.lifecycle.ComponentStartException;
 import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.sasl.LoginFailure;
 import io.quorate.sasl.LoginListener;
+import io.quorate.storage.directory.DataDirectory;
 import io.quorate.transport.Inbox;
 import io.quorate.transport.PeerFailures;
 import io.quorate.transport.PeerSecurity;
@@ -64,6 +67,8 @@ public final class Peers {
     private final PeerSecurity security;
     private final LogScanner scanner;
     private final CredentialWatch credentials;
+    private final Supplier<Status> statuses;
+    private final RecentEvents recentEvents;
     private final PeerFailures quorumFailures = PeerFailures.ofQuorumPort();
     private final Map<ServerId, PeerReport> reports = new ConcurrentHashMap<>();
     private final Set<ServerId> withoutHealing = ConcurrentHashMap.newKeySet();
@@ -86,9 +91,12 @@ public final class Peers {
             LogScanner scanner,
             RecentEvents recentEvents,
             Supplier<Tree> appliedTree,
+            Supplier<Status> statuses,
             LoginListener logins) {
         ServerConfig config = inEffect.get();
         this.scanner = scanner;
+        this.statuses = statuses;
+        this.recentEvents = recentEvents;
         this.membership = config.membership();
         configurations = membership.configurations();
         ServerConfig.PeerTiming timing = config.peers();
@@ -127,7 +135,11 @@ public final class Peers {
                 security,
                 inbox,
                 zxid -> new BoundedTreeReceiver(zxid, forms, appliedTree.get(), capacityBytes(inEffect.get())));
-        credentials = new CredentialWatch(security, this::hostsOfConnectedVoters, election::setLacksCredentials);
+        credentials = new CredentialWatch(
+                security,
+                this::hostsOfConnectedVoters,
+                statuses,
+                risk -> setRisk(ElectionPort.Hazard.CREDENTIALS, risk));
         recentEvents.showFailuresOf(election.failures(), quorumFailures, quorum.refusals());
     }
 
@@ -145,7 +157,18 @@ public final class Peers {
     }
 
     public void setRejoinsSlowly(boolean isSlow) {
-        election.setRejoinsSlowly(isSlow);
+        election.setHazard(ElectionPort.Hazard.SLOW_REJOIN, isSlow);
+    }
+
+    private void setRisk(ElectionPort.Hazard hazard, @Nullable String risk) {
+        election.setHazard(hazard, risk != null);
+        recentEvents.setElectionRisk(hazard.name(), risk);
+    }
+
+    /// Run it every {@link ElectionWatch#INTERVAL}.
+    public ElectionWatch newWatch(DiskCondition disk, DataDirectory directory) {
+        return new ElectionWatch(
+                statuses, recentEvents, disk, directory, risk -> setRisk(ElectionPort.Hazard.LINK_OR_DIRECTORY, risk));
     }
 
     public Encryption encryption() {

@@ -16,6 +16,7 @@ import io.quorate.model.SessionId;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.DisconnectReason;
+import io.quorate.transport.DescriptorReserve;
 import io.quorate.transport.Inbox;
 import io.quorate.transport.ListenSockets;
 import io.quorate.transport.SocketLoops;

@@ -15,11 +15,18 @@ import io.quorate.transport.PeerFailure;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
+import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
 /// Reads one connection of the election port: the hello, if the peer dialed, then notifications. A protocol
 /// error closes only this connection.
 final class ElectionConnection extends ByteToMessageDecoder {
+    /// The first bytes of a peer with other security settings. No hello or notification begins so.
+    private static final short TLS_HANDSHAKE = 0x1603;
+
+    private static final int SASL_MAGIC_START = 0x5F243501;
+
     private final ElectionPort port;
     private final Channel channel;
     private @Nullable ElectionPeer peer;
@@ -53,6 +60,8 @@ final class ElectionConnection extends ByteToMessageDecoder {
             } else {
                 decodeNotification(peer, in);
             }
+        } catch (SSLException | SaslException e) {
+            exceptionCaught(context, e);
         } catch (MalformedException e) {
             close(String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
@@ -88,7 +97,10 @@ final class ElectionConnection extends ByteToMessageDecoder {
         return ElectionCodec.sizeOfHello(ByteBufUtil.getBytes(in), 0, in.readableBytes());
     }
 
-    private void decodeHello(ByteBuf in) {
+    private void decodeHello(ByteBuf in) throws SSLException {
+        if (in.readableBytes() >= Short.BYTES && in.getShort(in.readerIndex()) == TLS_HANDSHAKE) {
+            throw new SSLException("the peer uses TLS, but sslQuorum is off on this server");
+        }
         int size = helloBytes(in);
         if (size < 0 || size > in.readableBytes()) {
             return;
@@ -102,11 +114,14 @@ final class ElectionConnection extends ByteToMessageDecoder {
         }
     }
 
-    private void decodeNotification(ElectionPeer from, ByteBuf in) {
+    private void decodeNotification(ElectionPeer from, ByteBuf in) throws SaslException {
         if (in.readableBytes() < Integer.BYTES) {
             return;
         }
         int length = in.getInt(in.readerIndex());
+        if (length == SASL_MAGIC_START) {
+            throw new SaslException("the peer uses SASL, but quorum.auth.enableSasl is off on this server");
+        }
         if (length <= 0 || length > ElectionCodec.MAX_NOTIFICATION_BYTES) {
             throw new MalformedException(
                     "notification of length " + length + "; expected 1 to " + ElectionCodec.MAX_NOTIFICATION_BYTES);

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -68,8 +69,7 @@ public final class ElectionPort implements AutoCloseable {
     private final PeerFailures failures = PeerFailures.ofElectionPort();
     private int awaitingHello;
     private boolean isPatient;
-    private volatile boolean lacksCredentials;
-    private volatile boolean rejoinsSlowly;
+    private final Set<Hazard> hazards = ConcurrentHashMap.newKeySet();
     private volatile List<PeerListener> listeners = List.of();
     private volatile List<String> advertised = List.of();
     private volatile boolean closed;
@@ -160,16 +160,18 @@ public final class ElectionPort implements AutoCloseable {
         return failures;
     }
 
-    /// Whether this server lacks a certificate or a ticket for new connections. Its pings tell the other servers.
-    public void setLacksCredentials(boolean lacks) {
-        lacksCredentials = lacks;
-        EventLoops.execute(loop, this::announcePatience);
+    /// Why an election would fail at this server, or cost it its clients.
+    public enum Hazard {
+        CREDENTIALS,
+        SLOW_REJOIN,
+        LINK_OR_DIRECTORY
     }
 
-    /// Whether this server would join a new leader too late for its clients. Its pings tell the other servers.
-    public void setRejoinsSlowly(boolean isSlow) {
-        rejoinsSlowly = isSlow;
-        EventLoops.execute(loop, this::announcePatience);
+    /// While there is any hazard, the pings ask the other servers to wait for a silent leader.
+    public void setHazard(Hazard hazard, boolean exists) {
+        if (exists ? hazards.add(hazard) : hazards.remove(hazard)) {
+            EventLoops.execute(loop, this::announcePatience);
+        }
     }
 
     // ---- on the event loop
@@ -350,7 +352,7 @@ public final class ElectionPort implements AutoCloseable {
     }
 
     boolean needsPatience() {
-        return lacksCredentials || rejoinsSlowly;
+        return !hazards.isEmpty();
     }
 
     boolean isClosed() {

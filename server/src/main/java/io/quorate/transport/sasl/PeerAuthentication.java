@@ -63,7 +63,7 @@ public record PeerAuthentication(
 
     /// Looks up the principals of these hosts in the background, while DNS works.
     public void prefetchPrincipals(Collection<String> hosts) {
-        if (needsTickets() || (serverLogin != null && serverLogin.principal() != null)) {
+        if (usesKerberos()) {
             hosts.forEach(principals::prefetch);
         }
     }
@@ -74,6 +74,17 @@ public record PeerAuthentication(
         return needsTickets()
                 ? new ClientExchange(login, principals.of(host))
                 : new ClientExchange(login, Service.PEERS, "");
+    }
+
+    public boolean usesKerberos() {
+        return needsTickets() || (serverLogin != null && serverLogin.principal() != null);
+    }
+
+    /// Why this server could not accept a login now; null if it could. Reads files.
+    public @Nullable String keytabProblem() {
+        return serverLogin == null || serverLogin.hasKeys()
+                ? null
+                : "its keytab is missing or unreadable, or has no key of " + serverLogin.principal();
     }
 
     public boolean needsTickets() {

@@ -27,7 +27,8 @@ public final class PeerPrincipals {
     private static final int MAX_HOSTS = 1024;
 
     /// @param host replaces `_HOST`
-    private record Names(String host, KerberosService service, long freshUntilNanos) {}
+    /// @param address for which reverse DNS has given that name; null if it has given none
+    private record Names(String host, @Nullable InetAddress address, KerberosService service, long freshUntilNanos) {}
 
     /// @param result that of `query`, or the last one if `query` fails or is slow
     private record Lookup(CompletableFuture<Names> query, CompletableFuture<Names> result) {
@@ -104,7 +105,12 @@ public final class PeerPrincipals {
 
     private Names resolve(String host, @Nullable Names last) {
         // Java's own lookup hides its failure, so this one also tests whether DNS works.
-        String canonical = canonicalizes || last != null ? canonicalName(host) : null;
+        InetAddress address = canonicalizes || last != null ? addressOf(host) : null;
+        if (canonicalizes && last != null && address != null && address.equals(last.address())) {
+            // A changed PTR record does not change the keytab of a running server.
+            return new Names(last.host(), address, last.service(), System.nanoTime() + FRESH_NANOS);
+        }
+        String canonical = address == null ? null : canonicalName(address);
         if (canonical == null && last != null) {
             return last;
         }
@@ -112,6 +118,7 @@ public final class PeerPrincipals {
         try {
             return new Names(
                     name,
+                    canonical == null ? null : address,
                     KerberosService.lookUp(pattern.replace(HOST, name)),
                     System.nanoTime() + (canonical == null ? 0 : FRESH_NANOS));
         } catch (SaslException e) {
@@ -119,12 +126,15 @@ public final class PeerPrincipals {
         }
     }
 
-    private static @Nullable String canonicalName(String host) {
+    private static @Nullable String canonicalName(InetAddress address) {
+        String name = address.getCanonicalHostName();
+        return name.equals(address.getHostAddress()) ? null : name;
+    }
+
+    private static @Nullable InetAddress addressOf(String host) {
         try {
             // A copy, since the cached address would remember a failed reverse lookup.
-            InetAddress address = InetAddress.getByAddress(InetAddress.getAllByName(host)[0].getAddress());
-            String name = address.getCanonicalHostName();
-            return name.equals(address.getHostAddress()) ? null : name;
+            return InetAddress.getByAddress(InetAddress.getAllByName(host)[0].getAddress());
         } catch (UnknownHostException ignored) {
             return null;
         }

@@ -56,6 +56,10 @@ final class SaslClientHandler extends ByteToMessageDecoder {
         if (busy || authenticated.isDone()) {
             return;
         }
+        if (Boolean.FALSE.equals(SaslPacket.startsAt(in, in.readerIndex()))) {
+            fail(context, failure("the peer does not use SASL"));
+            return;
+        }
         SaslPacket packet = SaslPacket.read(in);
         if (packet == null) {
             context.read();

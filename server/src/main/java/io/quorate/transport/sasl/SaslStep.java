@@ -1,6 +1,7 @@
 package io.quorate.transport.sasl;
 
 import io.netty.channel.Channel;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
@@ -21,10 +22,18 @@ final class SaslStep {
         Thread.ofPlatform().daemon().name("sasl").start(() -> {
             try {
                 byte[] token = action.run();
-                channel.eventLoop().execute(() -> onSuccess.accept(token));
+                report(channel, () -> onSuccess.accept(token));
             } catch (SaslException e) {
-                channel.eventLoop().execute(() -> onFailure.accept(e));
+                report(channel, () -> onFailure.accept(e));
             }
         });
+    }
+
+    private static void report(Channel channel, Runnable callback) {
+        try {
+            channel.eventLoop().execute(callback);
+        } catch (RejectedExecutionException ignored) {
+            // The port has been closed meanwhile.
+        }
     }
 }

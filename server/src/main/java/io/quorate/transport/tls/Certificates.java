@@ -37,6 +37,11 @@ public final class Certificates {
     private final boolean dials;
     private volatile TlsContexts current;
 
+    /// The last stores that the peers can be assumed to accept.
+    private volatile TlsContexts accepted;
+
+    private volatile @Nullable String doubt;
+
     // Guarded by this.
     private @Nullable CompletableFuture<Void> nextCheck;
     private boolean checking;
@@ -52,6 +57,7 @@ public final class Certificates {
         this.settings = settings;
         lastRead = read(settings);
         current = new TlsContexts(settings, lastRead);
+        accepted = current;
         String validityProblem = current.validityProblem(Instant.now());
         if (validityProblem != null) {
             // Other ports still work, and a renewal needs no restart.
@@ -99,6 +105,17 @@ public final class Certificates {
     /// Why a peer with the same trust store would reject the certificates; null if it would not. Takes a handshake.
     public @Nullable String trustProblem() {
         return current.trustProblem();
+    }
+
+    /// Why peers may reject the last renewal, which open connections do not show; null if nothing suggests that.
+    public @Nullable String doubt() {
+        return doubt;
+    }
+
+    /// New connections have worked with the current stores.
+    public void onAccepted() {
+        accepted = current;
+        doubt = null;
     }
 
     /// Changes when other stores come into use.
@@ -188,6 +205,8 @@ public final class Certificates {
                 .filter(content -> !content.equals(current.contents().get(content.file())))
                 .map(content -> content.file().toString())
                 .collect(Collectors.joining(", "));
+        doubt = dials ? renewed.doubtAfter(accepted) : null;
+        accepted = doubt == null ? renewed : accepted;
         current = renewed;
         lastWarning = null;
         LOG.info("Reloaded {}; new connections use it", changed);

@@ -17,12 +17,14 @@ import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.KeyManagerFactory;
@@ -123,6 +125,42 @@ final class TlsContexts {
     /// Why a peer with the same trust store would reject these certificates; null if it would not.
     @Nullable
     String trustProblem() {
+        return trustProblem(accepting, connecting);
+    }
+
+    /// Why peers that accept the `former` stores may reject these, or be rejected; null if nothing suggests that.
+    @Nullable
+    String doubtAfter(TlsContexts former) {
+        Set<String> lost = former.names();
+        lost.removeAll(names());
+        if (!lost.isEmpty() && (settings.names().ofServers() || settings.names().ofClients())) {
+            return "its new certificate no longer names " + String.join(", ", lost);
+        }
+        String problem = trustProblem(accepting, former.connecting);
+        problem = problem == null ? trustProblem(former.accepting, connecting) : problem;
+        return problem == null || former.trustProblem() != null
+                ? null
+                : "its new stores do not fit the former ones (" + problem + ")";
+    }
+
+    /// The host names and addresses in this server's certificates.
+    private Set<String> names() {
+        Set<String> names = new TreeSet<>();
+        for (List<X509Certificate> chain : presented.values()) {
+            try {
+                Stream.ofNullable(chain.getFirst().getSubjectAlternativeNames())
+                        .flatMap(Collection::stream)
+                        .map(name -> name.get(1))
+                        .filter(String.class::isInstance)
+                        .forEach(name -> names.add(name.toString()));
+            } catch (CertificateException ignored) {
+                // Then no peer finds a name in it either.
+            }
+        }
+        return names;
+    }
+
+    private static @Nullable String trustProblem(SslContext accepting, SslContext connecting) {
         SSLEngine client = connecting.newEngine(UnpooledByteBufAllocator.DEFAULT);
         SSLParameters withoutName = client.getSSLParameters();
         withoutName.setEndpointIdentificationAlgorithm("");

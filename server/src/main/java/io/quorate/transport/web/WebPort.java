@@ -10,6 +10,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.flow.FlowControlHandler;
 import io.netty.handler.timeout.IdleStateHandler;
+import io.quorate.transport.DescriptorReserve;
 import io.quorate.transport.EventLoops;
 import io.quorate.transport.ListenSockets;
 import io.quorate.transport.tls.Encryption;
@@ -25,6 +26,10 @@ import java.util.Optional;
 /// stalled peers cannot lock out health probes.
 public final class WebPort implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 256;
+
+    /// If descriptors are short, the rest of the reserve stays free for an election.
+    private static final int MAX_IN_RESERVE = 8;
+
     private static final int IDLE_SECONDS = 60;
 
     private final String purpose;
@@ -57,7 +62,8 @@ public final class WebPort implements AutoCloseable {
     }
 
     private void admit(SocketChannel channel) {
-        if (admitted.size() >= MAX_CONNECTIONS && !closeLongestWaiting()) {
+        int limit = DescriptorReserve.shortage(channel, admitted.size()) == null ? MAX_CONNECTIONS : MAX_IN_RESERVE;
+        if (admitted.size() >= limit && !closeLongestWaiting()) {
             var unused = channel.close();
             return;
         }

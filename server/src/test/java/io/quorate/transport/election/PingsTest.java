@@ -116,9 +116,9 @@ final class PingsTest {
     void bothServersLearnThatOneNeedsPatience(boolean isSlow) throws Exception {
         for (boolean lacks : List.of(true, false)) {
             if (isSlow) {
-                one.port.setRejoinsSlowly(lacks);
+                one.port.setHazard(ElectionPort.Hazard.SLOW_REJOIN, lacks);
             } else {
-                one.port.setLacksCredentials(lacks);
+                one.port.setHazard(ElectionPort.Hazard.CREDENTIALS, lacks);
             }
             two.vote(one, 7);
 

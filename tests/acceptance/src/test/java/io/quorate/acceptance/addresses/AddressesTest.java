@@ -3,6 +3,7 @@ package io.quorate.acceptance.addresses;
 import static io.quorate.acceptance.harness.Flavor.APACHE;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Fault;
@@ -11,12 +12,16 @@ import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Server addresses: IPv6, several addresses per server, and host names that resolve late or change.
@@ -86,6 +91,33 @@ final class AddressesTest extends OnTestbed {
             assertThat(ensemble.running()).hasSize(3);
         }
         write(ensemble, USUAL, "/moved");
+    }
+
+    /// The address of a deleted pod can pass to a server of another ensemble.
+    @Test
+    @Tag("long")
+    void theLastAddressOfADeletedNameIsNotDialedWithoutAnElection() throws Exception {
+        Ensemble ensemble = testbed.ensemble(3, QUORATE, Map.of("leaderTimeoutMillis", "8000"));
+        Path names = testbed.directory().resolve("hosts");
+        name(names, Map.of("h1", USUAL, "h2", USUAL, "h3", USUAL));
+        for (Member member : ensemble.members()) {
+            setAddresses(member, "h$1:$2");
+            start(member, names);
+        }
+        ensemble.awaitServing();
+        Member deleted = ensemble.followers().getFirst();
+        deleted.stop();
+        Files.writeString(names, Files.readString(names).replace(USUAL + " h" + deleted.id() + "\n", ""));
+        for (Member member : ensemble.running()) {
+            Eventually.passes(
+                    "the name is gone", () -> assertThat(member.logAfter(0)).contains("no longer resolves"));
+        }
+
+        try (var stranger = new ServerSocket(deleted.electionPort(), 1, InetAddress.ofLiteral(USUAL))) {
+            // Longer than two rounds of pings.
+            stranger.setSoTimeout(12_000);
+            assertThatThrownBy(stranger::accept).isInstanceOf(SocketTimeoutException.class);
+        }
     }
 
     // ----

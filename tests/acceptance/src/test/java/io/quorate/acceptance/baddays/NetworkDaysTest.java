@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.OS;
 /// - `baddays.cells`: a regular expression for names such as `no-dns.pause`, or `.*` for all cells; default: the
 ///   sample of `tests.firstSeed`
 /// - `baddays.systems`, `baddays.home`: see {@link Comparison}
-/// - `baddays.together`: how many cells run at the same time, where a large tree counts as three; default: 7
+/// - `baddays.together`: how many cells run at the same time, by their {@link Weakness#weight}; default: 7
 /// - `baddays.znodes`: the size of the large tree; default: one million
 @Tag("long")
 @EnabledOnOs(OS.LINUX)

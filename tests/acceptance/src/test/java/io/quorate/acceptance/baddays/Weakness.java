@@ -42,7 +42,7 @@ enum Weakness {
 
     /// How many ordinary cells need as much of the machine as one with this weakness.
     int weight() {
-        return this == LARGE_TREE ? 3 : 1;
+        return this == LARGE_TREE || this == LITTLE_CPU || this == TLS ? 3 : 1;
     }
 
     /// The time from {@link #begin} until the weakness has its effect.

@@ -1,5 +1,7 @@
 package io.quorate.acceptance.secure;
 
+import static io.quorate.acceptance.failover.Patience.assertAPauseCausesNoElection;
+import static io.quorate.acceptance.failover.Patience.awaitWarning;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,41 +10,23 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.harness.Eventually;
-import io.quorate.harness.Mode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Credentials change or fail while the connections between the servers stay open.
 @Tag("long")
 final class ElectionCredentialsTest extends OnTestbed {
-    private static void assertAPauseCausesNoElection(Ensemble ensemble) {
-        Member leader = ensemble.leader();
-        List<Member> followers = ensemble.followers();
-        Eventually.Condition follow = () -> followers.stream().allMatch(member -> member.is(Mode.FOLLOWER));
-
-        leader.freeze();
-        Eventually.stays("the followers wait", Duration.ofMillis(1_500), follow);
-        leader.thaw();
-
-        Eventually.stays(
-                "the roles stay",
-                Duration.ofSeconds(3),
-                () -> leader.is(Mode.LEADER) && ensemble.followers().equals(followers));
-    }
-
     private static void awaitWarnings(Ensemble ensemble, String text) {
-        for (Member member : ensemble.members()) {
-            Eventually.holds(
-                    "the log has: " + text,
-                    () -> !NamedPeers.warnings(member, text).isEmpty());
-        }
+        ensemble.members().forEach(member -> awaitWarning(member, text));
     }
 
     @Test
@@ -103,6 +87,72 @@ final class ElectionCredentialsTest extends OnTestbed {
                     NamedPeers.keyStore(member));
         }
         awaitWarnings(ensemble, "lacks the extended key usage clientAuth");
+        ensemble.leader().kill();
+
+        ensemble.awaitServing();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"no longer names", "do not fit the former ones"})
+    void afterADoubtfulRenewalAShortPauseCausesNoElection(String warning) throws Exception {
+        Ensemble ensemble = testbed.ensemble(3, QUORATE, Map.of());
+        var authority = new Authority("authority");
+        for (Member member : ensemble.members()) {
+            NamedPeers.useTls(member, authority.issue("CN=server"), authority);
+        }
+        ensemble.asProcesses().start();
+        Member follower = ensemble.followers().getFirst();
+
+        if (warning.endsWith("names")) {
+            Authority.write(
+                    new CertificateBuilder()
+                            .subject("CN=server")
+                            .ecp256()
+                            .addSanDnsName("zk1")
+                            .buildIssuedBy(authority.root()),
+                    NamedPeers.keyStore(follower));
+        } else {
+            var other = new Authority("other");
+            NamedPeers.useTls(follower, other.issue("CN=server"), other);
+        }
+        awaitWarning(follower, warning);
+
+        assertAPauseCausesNoElection(ensemble);
+    }
+
+    @Test
+    void withoutTheKeytabAShortPauseCausesNoElection() throws IOException {
+        var peers = NamedPeers.of(testbed, QuorumSasl.REQUIRED, QUORATE, QUORATE, QUORATE);
+        Kdc kdc = testbed.closing(Kdc.start(testbed.directory().resolve("kdc")));
+        peers.useKerberos(kdc);
+        peers.setHost(NamedPeers.CANONICAL);
+        Ensemble ensemble = peers.ensemble().start();
+
+        Files.delete(kdc.keytabOf("zkquorum/" + NamedPeers.CANONICAL));
+        awaitWarnings(ensemble, "its keytab is missing");
+
+        assertAPauseCausesNoElection(ensemble);
+    }
+
+    @Test
+    void aTicketIsRenewedAfterTheKdcHasRefusedBeyondItsEnd() throws IOException {
+        var peers = NamedPeers.of(testbed, QuorumSasl.REQUIRED, QUORATE, QUORATE, QUORATE);
+        Kdc kdc = testbed.closing(Kdc.start(testbed.directory().resolve("kdc")));
+        peers.useKerberos(kdc);
+        String principal = "zkquorum/" + NamedPeers.CANONICAL;
+        kdc.modify(principal, "-maxlife", "10 seconds");
+        for (Member member : peers.ensemble().members()) {
+            member.configure("kerberos.minReLoginTimeMs=500");
+        }
+        peers.setHost(NamedPeers.CANONICAL);
+        Ensemble ensemble = peers.ensemble().start();
+
+        kdc.modify(principal, "-allow_tix");
+        for (Member member : ensemble.members()) {
+            Eventually.passes(
+                    "it has no ticket", () -> assertThat(member.ask("cond")).contains("election_at_risk"));
+        }
+        kdc.modify(principal, "+allow_tix", "-maxlife", "1 hour");
         ensemble.leader().kill();
 
         ensemble.awaitServing();

@@ -9,6 +9,8 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.stream.Stream;
 
 /// An MIT Kerberos KDC from Debian's packages, with its own realm.
 public record Kdc(Path directory, Process process) implements AutoCloseable {
@@ -95,7 +97,16 @@ public record Kdc(Path directory, Process process) implements AutoCloseable {
         Files.move(keys, keytabOf(name), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private Path keytabOf(String name) {
+    /// @param options of kadmin's `modprinc`
+    void modify(String name, String... options) {
+        run(
+                directory,
+                Stream.of(List.of("/usr/sbin/kadmin.local", "modprinc"), List.of(options), List.of(name))
+                        .flatMap(List::stream)
+                        .toArray(String[]::new));
+    }
+
+    Path keytabOf(String name) {
         return directory.resolve(name.replace('/', '-') + ".keytab");
     }
 

@@ -3,6 +3,7 @@ package io.quorate.acceptance.secure;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.failover.Patience;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.admin.conditions.ConditionJson;
@@ -115,6 +116,17 @@ final class PeerFailureCausesTest extends OnTestbed {
 
         assertNamed(peers, peers.ensemble().member(1), "The TLS handshake with server 2 fails");
         assertNamed(peers, peers.ensemble().member(2), "The TLS handshake with server 1 fails");
+    }
+
+    @Test
+    void aServerWithoutTlsIsToldThatThePeerHasIt() throws Exception {
+        var peers = NamedPeers.of(testbed, Map.of(), QUORATE, QUORATE);
+        var authority = new Authority("authority");
+        NamedPeers.useTls(peers.ensemble().member(2), authority.issue("CN=server"), authority);
+        peers.ensemble().members().forEach(Member::start);
+
+        Patience.awaitWarning(peers.ensemble().member(1), "the peer uses TLS, but sslQuorum is off on this server");
+        Patience.awaitWarning(peers.ensemble().member(2), "the peer does not use TLS");
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.quorate.transport.clients;
+package io.quorate.transport;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.netty.channel.socket.SocketChannel;
@@ -8,7 +8,7 @@ import java.lang.management.OperatingSystemMXBean;
 import org.jspecify.annotations.Nullable;
 
 /// Reserves file descriptors that clients may not use: a server that cannot open its next log file has to stop.
-final class DescriptorReserve {
+public final class DescriptorReserve {
     /// Enough for logs, snapshots, connections to other servers, monitoring and the JVM's own files.
     private static final long MAX_RESERVED = 128;
 
@@ -28,7 +28,7 @@ final class DescriptorReserve {
     /// Returns why `accepted` must be closed; null if there are enough descriptors.
     ///
     /// @param connections the number of clients, including this one
-    static @Nullable String shortage(SocketChannel accepted, int connections) {
+    public static @Nullable String shortage(SocketChannel accepted, int connections) {
         // The OS assigns the lowest free number, so the number shows how many descriptors are in use.
         int number = accepted instanceof UnixChannel unix ? unix.fd().intValue() : connections;
         if (number < MIN_DESCRIPTORS || !(ThisSystem.BEAN instanceof UnixOperatingSystemMXBean system)) {

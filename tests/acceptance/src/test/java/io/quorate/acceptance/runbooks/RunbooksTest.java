@@ -18,6 +18,7 @@ import io.quorate.acceptance.harness.TreeImage;
 import io.quorate.acceptance.harness.Volume;
 import io.quorate.acceptance.secure.Authority;
 import io.quorate.harness.Eventually;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -43,25 +44,29 @@ final class RunbooksTest extends OnTestbed {
         var all = new HashMap<>(Map.of("snapCount", "100", "preAllocSize", "64"));
         all.putAll(settings);
         ensemble = testbed.ensemble(3, Flavor.QUORATE, all);
-        for (Member member : ensemble.members()) {
-            // Real machines have one client port, so that one address leads to the others.
-            String text = Files.readString(member.config());
-            for (Member listed : ensemble.members()) {
-                text = text.replace(listed.line(), listed.specification("participant"));
-            }
-            Files.writeString(member.config(), text);
-        }
         machines = testbed.closing(new Machines(ensemble));
         third = ensemble.member(3);
         others = ensemble.allExcept(third);
     }
 
-    private void startTheOthers() {
+    /// Real machines have the same client port, so that one address leads to the others. These need it in their lines.
+    private void listClientPorts() throws IOException {
+        for (Member member : ensemble.members()) {
+            String text = Files.readString(member.config());
+            for (Member listed : ensemble.members()) {
+                text = text.replace(listed.line() + "\n", listed.specification("participant") + "\n");
+            }
+            Files.writeString(member.config(), text);
+        }
+    }
+
+    private void startTheOthers() throws IOException {
+        listClientPorts();
         others.forEach(Member::start);
         ensemble.awaitServing();
     }
 
-    private void startAll() {
+    private void startAll() throws IOException {
         startTheOthers();
         machines.start(third);
         machines.awaitServing(ensemble.members());

@@ -100,7 +100,8 @@ public final class LeaderTimeout {
 
     /// A peer was slow, but has answered in the end. The next leader may be as slow.
     void onGap(long gapNanos) {
-        gaps.add(gapNanos, clock.nowNanos());
+        // A longer gap is a pause of that one peer.
+        gaps.add(Math.min(gapNanos, configuredNanos()), clock.nowNanos());
     }
 
     /// @param gapNanos the longest recent gap between two packets of the peer

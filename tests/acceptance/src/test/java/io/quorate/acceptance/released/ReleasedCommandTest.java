@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +20,11 @@ import org.junit.jupiter.api.Test;
 /// Exit codes and JSON fields. The commands run once, on the newest release's data, and are compared with all
 /// releases.
 final class ReleasedCommandTest extends OnTestbed {
+    /// Wrong results of all releases up to 0.5.0, and the right ones.
+    private static final Map<String, String> CORRECTED = Map.of(
+            "quorate backup other --config zoo.cfg => 1", "quorate backup other --config zoo.cfg => 0",
+            "quorate top -n 1 --server 127.0.0.1:$FREE => 0", "quorate top -n 1 --server 127.0.0.1:$FREE => 1");
+
     private ReleasedServer start() throws IOException {
         Release newest = Release.all().getLast();
         Path directory = newest.unpack("alone.tar.gz", testbed.directory().resolve("alone"));
@@ -67,7 +74,10 @@ final class ReleasedCommandTest extends OnTestbed {
         Set<String> today = commands(start()).ofInvocations("exits");
 
         for (Release release : Release.all()) {
-            release.expectKept(release.lines("exits.txt"), today);
+            List<String> expected = release.lines("exits.txt").stream()
+                    .map(line -> CORRECTED.getOrDefault(line, line))
+                    .toList();
+            release.expectKept(expected, today);
         }
     }
 }

@@ -20,7 +20,7 @@ public final class Installation {
     }
 
     /// The configuration of its server. A running `quorate up` counts if there is no `zoo.cfg`, or if it has taken the
-    /// port in that file. So a job for the real server never turns to somebody's experiment.
+    /// port in that file. So a command for the installed server does not reach a test ensemble.
     public static Optional<Path> serverConfig() {
         Optional<Path> own = zooCfg();
         List<Path> ups = runningUps();

@@ -81,8 +81,10 @@ final class MachineCheckTest {
 
     @Test
     void aClockThatIsLateIsAWarningAndAMissingJavaAnError() throws Exception {
+        // Only one clock stands still: two would be late by different seconds whenever a second ends between them.
         String plan = """
-                    shell=echo 1000000000 #
+                    shell=bash -c
+                    server.1.shell=echo 1000000000 #
                     quorate.version=echo Quorate needs Java 21; exit 1
                     server.2.quorate.version=echo Apache ZooKeeper, version 3.9.6
                     """;

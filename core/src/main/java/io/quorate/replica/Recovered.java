@@ -16,7 +16,7 @@ import java.util.Map;
 /// @param recent the last txns of the log, oldest first, without gaps, ending at the tree's zxid; may be empty
 /// @param rejoin why this server may lack txns that it has acknowledged
 /// @param declaredNew whether the operator has initialized the directory for a new server
-/// @param replayed the amount of log that was replayed after the snapshot
+/// @param replayedTxns how many txns were replayed after the snapshot
 /// @param peerTxnLimits the maximum txn size of each server; see {@link Effect.SavePeerTxnLimits}
 /// @param progress that of an earlier {@link Effect.Progressed}, not necessarily the last
 /// @param syncsLog false if a power failure may remove txns that were reported as flushed
@@ -30,7 +30,7 @@ public record Recovered(
         long currentEpoch,
         Rejoin rejoin,
         boolean declaredNew,
-        Replayed replayed,
+        long replayedTxns,
         Map<ServerId, Integer> peerTxnLimits,
         Roster roster,
         Progress progress,
@@ -53,11 +53,6 @@ public record Recovered(
         public static final ReadablePart NONE = new ReadablePart(Zxid.ZERO, Long.MAX_VALUE);
     }
 
-    /// @param bytes the total size of the replayed txns
-    public record Replayed(long txns, long bytes) {
-        public static final Replayed NOTHING = new Replayed(0, 0);
-    }
-
     /// The state of a server that knows nothing about the ensemble's past.
     public Recovered(Tree tree, List<LoggedTxn> recent, long acceptedEpoch, long currentEpoch, boolean mayVote) {
         this(
@@ -67,7 +62,7 @@ public record Recovered(
                 currentEpoch,
                 mayVote ? Rejoin.NONE : Rejoin.EMPTY,
                 false,
-                Replayed.NOTHING,
+                0,
                 Map.of(),
                 Roster.EMPTY,
                 Progress.NONE,
@@ -75,6 +70,25 @@ public record Recovered(
                 mayVote,
                 ReadablePart.NONE,
                 Fork.NONE);
+    }
+
+    /// The state after a snapshot of its tree has been written.
+    public Recovered snapshotted() {
+        return new Recovered(
+                tree,
+                recent,
+                acceptedEpoch,
+                currentEpoch,
+                rejoin,
+                declaredNew,
+                0,
+                peerTxnLimits,
+                roster,
+                progress,
+                syncsLog,
+                mayStartEmpty,
+                readable,
+                fork);
     }
 
     public boolean mayVote() {

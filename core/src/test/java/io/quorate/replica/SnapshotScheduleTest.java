@@ -3,7 +3,6 @@ package io.quorate.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Zxid;
-import io.quorate.replica.Recovered.Replayed;
 import io.quorate.replica.state.SnapshotSchedule;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +36,7 @@ class SnapshotScheduleTest {
 
     @Test
     void noSnapshotIsDueWhileOneIsInProgress() {
-        SnapshotSchedule schedule = schedule(new SnapshotLimits(10, 1000), Replayed.NOTHING);
+        SnapshotSchedule schedule = schedule(new SnapshotLimits(10, 1000), 0);
         int due = 0;
         for (int i = 1; i <= 100; i++) {
             due += schedule.isDue(Zxid.of(1, i), 10, (long) i * BYTES_OF_A_TXN, NOW) ? 1 : 0;
@@ -50,7 +49,7 @@ class SnapshotScheduleTest {
 
     @Test
     void pauseAfterASnapshotIsThreeTimesItsDuration() {
-        SnapshotSchedule schedule = schedule(SnapshotLimits.txns(2), Replayed.NOTHING);
+        SnapshotSchedule schedule = schedule(SnapshotLimits.txns(2), 0);
         assertThat(schedule.isDue(Zxid.of(1, 2), 10, 0, 1000)).isTrue();
         schedule.onSnapshotTaken(1100);
         assertThat(schedule.isDue(Zxid.of(1, 9), 10, 0, 1399)).isFalse();
@@ -59,13 +58,37 @@ class SnapshotScheduleTest {
     }
 
     @Test
-    void txnsReplayedAtStartupCount() {
-        assertThat(firstDue(schedule(new SnapshotLimits(1000, 0), new Replayed(1000, 1))))
+    void aSnapshotIsDueAtOnceAfterAStartThatHasReplayedTxns() {
+        assertThat(firstDue(schedule(new SnapshotLimits(1000, 0), 1)))
                 .isEqualTo(1);
-        assertThat(firstDue(schedule(new SnapshotLimits(1000, 0), new Replayed(400, 1))))
-                .isBetween(100, 600);
-        assertThat(firstDue(schedule(new SnapshotLimits(100_000, 1000), new Replayed(1, 1000))))
-                .isEqualTo(1);
+        assertThat(firstDue(schedule(new SnapshotLimits(1000, 0), 0)))
+                .isBetween(500, 1000);
+    }
+
+    @Test
+    void aSnapshotFromTheLeaderReplacesTheOneAfterTheStart() {
+        SnapshotSchedule schedule = schedule(new SnapshotLimits(1000, 0), 1);
+        schedule.onSnapshotInstalled(Zxid.of(1, 1));
+        assertThat(firstDue(schedule)).isBetween(500, 1000);
+    }
+
+    @Test
+    void aNewLeaderTakesOneSnapshotUnlessItsNewestHasAllTxns() {
+        SnapshotSchedule schedule = schedule(new SnapshotLimits(1000, 0), 0);
+        assertThat(isDueAsLeader(schedule, 1, Zxid.ZERO)).isFalse();
+        assertThat(isDueAsLeader(schedule, 1, Zxid.of(1, 5))).isFalse();
+        assertThat(isDueAsLeader(schedule, 2, Zxid.of(1, 5))).isTrue();
+        assertThat(isDueAsLeader(schedule, 3, Zxid.of(1, 5))).isFalse();
+        assertThat(isDueAsLeader(schedule, 3, Zxid.of(3, 1))).isFalse();
+    }
+
+    private static boolean isDueAsLeader(SnapshotSchedule schedule, long epoch, Zxid zxid) {
+        schedule.onLeading(epoch, zxid);
+        boolean isDue = schedule.isDue(zxid, 10, 0, NOW);
+        if (isDue) {
+            schedule.onSnapshotTaken(NOW);
+        }
+        return isDue;
     }
 
     @Test
@@ -77,7 +100,7 @@ class SnapshotScheduleTest {
     }
 
     private static int txnsUntilDue(SnapshotLimits limits, int znodes) {
-        SnapshotSchedule schedule = new SnapshotSchedule(limits, znodes, Replayed.NOTHING, new SplittableRandom(1));
+        SnapshotSchedule schedule = new SnapshotSchedule(limits, Zxid.ZERO, znodes, 0, new SplittableRandom(1));
         int txn = 1;
         while (!schedule.isDue(Zxid.of(1, txn), znodes, 0, NOW)) {
             txn++;
@@ -93,12 +116,12 @@ class SnapshotScheduleTest {
         return txn;
     }
 
-    private static SnapshotSchedule schedule(SnapshotLimits limits, Replayed replayed) {
-        return new SnapshotSchedule(limits, 10, replayed, new SplittableRandom(1));
+    private static SnapshotSchedule schedule(SnapshotLimits limits, long replayed) {
+        return new SnapshotSchedule(limits, Zxid.ZERO, 10, replayed, new SplittableRandom(1));
     }
 
     private static List<Integer> distances(SnapshotLimits limits, long seed) {
-        SnapshotSchedule schedule = new SnapshotSchedule(limits, 10, Replayed.NOTHING, new SplittableRandom(seed));
+        SnapshotSchedule schedule = new SnapshotSchedule(limits, Zxid.ZERO, 10, 0, new SplittableRandom(seed));
         List<Integer> distances = new ArrayList<>();
         int last = 0;
         for (int i = 1; i <= 40_000; i++) {

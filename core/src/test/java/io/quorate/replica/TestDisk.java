@@ -168,7 +168,6 @@ final class TestDisk {
     }
 
     Recovered recover() {
-        Recovered.Replayed none = Recovered.Replayed.NOTHING;
         if (isDamaged) {
             return new Recovered(
                     Tree.initial(),
@@ -177,7 +176,7 @@ final class TestDisk {
                     0,
                     Rejoin.DAMAGED,
                     false,
-                    none,
+                    0,
                     peerTxnLimits,
                     roster,
                     progress,
@@ -194,7 +193,7 @@ final class TestDisk {
                 currentEpoch,
                 reason,
                 declaredNew,
-                none,
+                0,
                 peerTxnLimits,
                 roster,
                 progress,

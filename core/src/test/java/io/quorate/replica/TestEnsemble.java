@@ -482,6 +482,9 @@ class TestEnsemble extends TestSettings {
                 case Effect.SearchLog command -> logs.search(server, command);
                 case Effect.SendLog command -> logs.send(server, command);
                 case Effect.CloseLink(LinkId link) -> network.close(server, link);
+                // A test disk purges its log at each snapshot, and tests read the logs after a change of leader.
+                case Effect.TakeSnapshot(var tree)
+                when snapCount == SnapshotLimits.USUAL_TXNS -> server.post(new Event.SnapshotTaken(tree.zxid()));
                 case Effect.StorageCommand command -> server.disk.submit(command);
                 case Effect.Progressed(var progress) -> server.disk.progress = progress;
                 case Effect.Report report -> report(server, report);

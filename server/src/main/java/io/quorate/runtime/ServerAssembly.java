@@ -90,7 +90,9 @@ record ServerAssembly(
         DiskCare diskCare = new DiskCare(config, directory);
         diskCare.makeRoomToStart(recovered.tree());
         startup.logLocation().record();
-        Replica replica = replica(recovered, directory.recordStart(System.currentTimeMillis()));
+        Replica replica = replica(
+                startup.snapshotIfQuick(directory, recovered, measurements),
+                directory.recordStart(System.currentTimeMillis()));
         LiveServerStats stats = new LiveServerStats(config, Version.current().line(), measurements, replica);
         diskCare.publishStart(stats.diskCondition());
         SocketLoops loops = SocketLoops.forThisMachine();

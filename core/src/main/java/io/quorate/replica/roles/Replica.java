@@ -68,8 +68,9 @@ public final class Replica {
         outbox = context.outbox();
         snapshotSchedule = new SnapshotSchedule(
                 settings.snapshots(),
+                recovered.tree().zxid(),
                 recovered.tree().znodeCount(),
-                recovered.replayed(),
+                recovered.replayedTxns(),
                 new SplittableRandom(settings.seed()));
         pipeline = new RequestPipeline(context);
         announceState = context.election().notifier()::announceStateTo;
@@ -161,6 +162,9 @@ public final class Replica {
             context.standing().announceChanges();
             reportRestoreResult();
             Tree tree = history.tree();
+            if (role instanceof Leading) {
+                snapshotSchedule.onLeading(history.currentEpoch(), tree.zxid());
+            }
             if (snapshotSchedule.isDue(tree.zxid(), tree.znodeCount(), history.loggedBytes(), clock.nowNanos())) {
                 outbox.emit(new Effect.TakeSnapshot(tree.seal()));
             }
@@ -196,7 +200,10 @@ public final class Replica {
                 pipeline.onTruncated(tree.zxid());
             }
             case Event.TruncationRefused ignored -> history.onTruncationRefused();
-            case Event.SnapshotInstalled(var zxid) -> history.onSnapshotInstalled(zxid);
+            case Event.SnapshotInstalled(var zxid) -> {
+                history.onSnapshotInstalled(zxid);
+                snapshotSchedule.onSnapshotInstalled(zxid);
+            }
             case Event.SnapshotTaken ignored -> snapshotSchedule.onSnapshotTaken(clock.nowNanos());
             case Event.SessionTerminated(var session) -> pipeline.terminate(session);
             case Event.AdminCallAnswered(var call, String reply) ->

@@ -1,7 +1,6 @@
 package io.quorate.replica.state;
 
 import io.quorate.model.Zxid;
-import io.quorate.replica.Recovered;
 import io.quorate.replica.SnapshotLimits;
 import io.quorate.zab.timer.Timeout;
 import io.quorate.zab.timer.Timer;
@@ -9,8 +8,10 @@ import java.util.SplittableRandom;
 
 /// Decides when to take the next snapshot: after a random number of txns or bytes, between half of the limit and
 /// the limit. The thresholds are drawn again for each snapshot, so that the servers of an ensemble do not all
-/// write at once. Txns replayed at startup count too; otherwise a server that restarts often would never take a
-/// snapshot.
+/// write at once.
+///
+/// A snapshot is also due after a start that has replayed txns, and when this server becomes the leader. Guides for
+/// backups and migrations restart ZooKeeper to get a complete snapshot, and then copy only that file.
 ///
 /// Each snapshot is followed by a pause proportional to its duration. Without it, a large tree under heavy write
 /// load would be snapshotted continuously.
@@ -25,18 +26,39 @@ public final class SnapshotSchedule {
     private final SnapshotLimits limits;
     private final SplittableRandom random;
     private Zxid lastZxid = Zxid.UNKNOWN;
+
+    /// The zxid of the newest snapshot, as far as it is known.
+    private Zxid covered;
+
+    private boolean isRequested;
+    private long ledEpoch = -1;
     private long txnsLeft;
     private long bytesLimit;
     private boolean inProgress;
     private long startedAtNanos;
     private final Timer pause = new Timer(Timeout.SNAPSHOT_PAUSE);
 
-    /// @param znodes the number of znodes at startup
-    public SnapshotSchedule(SnapshotLimits limits, int znodes, Recovered.Replayed replayed, SplittableRandom random) {
+    /// @param zxid and `znodes` describe the tree at startup
+    public SnapshotSchedule(
+            SnapshotLimits limits, Zxid zxid, int znodes, long replayedTxns, SplittableRandom random) {
         this.limits = limits;
         this.random = random;
-        drawThresholds(znodes, -replayed.bytes());
-        txnsLeft -= replayed.txns();
+        isRequested = replayedTxns > 0;
+        covered = isRequested ? Zxid.UNKNOWN : zxid;
+        drawThresholds(znodes, 0);
+    }
+
+    /// Called after every step of an established leader.
+    public void onLeading(long epoch, Zxid zxid) {
+        if (epoch != ledEpoch) {
+            ledEpoch = epoch;
+            isRequested = !zxid.equals(covered);
+        }
+    }
+
+    public void onSnapshotInstalled(Zxid zxid) {
+        covered = zxid;
+        isRequested = false;
     }
 
     /// Called after every step. Counts the txns applied since the last call; a change of epoch counts as one txn.
@@ -49,10 +71,12 @@ public final class SnapshotSchedule {
             lastZxid = zxid;
         }
         boolean thresholdReached = txnsLeft <= 0 || loggedBytes >= bytesLimit;
-        if (!thresholdReached || inProgress || pause.isRunning(nowNanos)) {
+        if (!(thresholdReached || isRequested) || inProgress || pause.isRunning(nowNanos)) {
             return false;
         }
         inProgress = true;
+        isRequested = false;
+        covered = zxid;
         startedAtNanos = nowNanos;
         drawThresholds(znodes, loggedBytes);
         return true;

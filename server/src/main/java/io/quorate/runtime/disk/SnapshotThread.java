@@ -108,20 +108,20 @@ public final class SnapshotThread {
         attempt(
                 Housekeeping.SNAPSHOT,
                 "The log grows and a restart takes longer until a snapshot succeeds",
-                () -> writeFile(tree));
+                () -> writeFile(directory, tree, measurements));
         done.accept(new Event.SnapshotTaken(tree.zxid()));
     }
 
-    private void writeFile(Tree tree) {
+    static void writeFile(DataDirectory directory, Tree tree, Measurements measurements) {
         long began = System.nanoTime();
         if (directory.writeSnapshot(tree)) {
-            recordSnapshot(tree, began);
+            recordSnapshot(tree, began, measurements);
         } else {
             LOG.info("Discarded the snapshot at {}: the history was replaced while it was written", tree.zxid());
         }
     }
 
-    private void recordSnapshot(Tree tree, long beganNanos) {
+    private static void recordSnapshot(Tree tree, long beganNanos, Measurements measurements) {
         long tookNanos = System.nanoTime() - beganNanos;
         measurements.recordDuration(Metric.SNAPSHOTTIME, tookNanos);
         LOG.info("Snapshot taken in {} ms, up to {}", TimeUnit.NANOSECONDS.toMillis(tookNanos), tree.zxid());
@@ -136,7 +136,7 @@ public final class SnapshotThread {
             long began = System.nanoTime();
             SnapshotExport export = directory.export(tree);
             condition.succeeded(Housekeeping.SNAPSHOT);
-            recordSnapshot(tree, began);
+            recordSnapshot(tree, began, measurements);
             return export;
         });
     }
@@ -169,6 +169,7 @@ public final class SnapshotThread {
     public void stop(Duration timeout) throws InterruptedException {
         executor.shutdown();
         if (!executor.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+            LOG.warn("Stopping before the snapshot or the purge is done. To copy this server's data, copy the logs too");
             executor.shutdownNow();
         }
     }

@@ -27,6 +27,11 @@ import org.slf4j.LoggerFactory;
 public record Startup(ServerConfig config) {
     private static final Logger LOG = LoggerFactory.getLogger("io.quorate.runtime.Server");
 
+    /// The largest tree whose snapshot delays the start.
+    private static final int QUICK_SNAPSHOT_ZNODES = 50_000;
+
+    private static final long QUICK_SNAPSHOT_BYTES = 16 << 20;
+
     public DataDirectory open() {
         ServerConfig.Storage storage = config.storage();
         ServerConfig.Directories directories = config.directories();
@@ -84,6 +89,25 @@ public record Startup(ServerConfig config) {
                 tree.zxid(),
                 TimeUnit.NANOSECONDS.toMillis(tookNanos));
         return recovered;
+    }
+
+    /// A standalone ZooKeeper has written a snapshot when it first answers, and scripts copy that file at once. For a
+    /// large tree, or after a failure, the replica takes the snapshot while it serves.
+    public Recovered snapshotIfQuick(DataDirectory directory, Recovered recovered, Measurements measurements) {
+        Tree tree = recovered.tree();
+        if (!config.membership().standalone()
+                || recovered.replayedTxns() == 0
+                || tree.znodeCount() > QUICK_SNAPSHOT_ZNODES
+                || tree.approximateDataSize() > QUICK_SNAPSHOT_BYTES) {
+            return recovered;
+        }
+        try {
+            SnapshotThread.writeFile(directory, tree.seal(), measurements);
+            return recovered.snapshotted();
+        } catch (StorageFailure ignored) {
+            // The snapshot thread tries again, and reports a failure.
+            return recovered;
+        }
     }
 
     /// Also if this server cannot heal: its members may have changed since the damage.

@@ -82,7 +82,7 @@ public record StorageWork(
                 directory.epochs().current(),
                 rejoinOf(directory, loaded),
                 directory.wasDeclaredNew(),
-                new Recovered.Replayed(loaded.replayedTxns(), loaded.replayedBytes()),
+                loaded.replayedTxns(),
                 directory.peerTxnLimits().read(),
                 roster,
                 directory.progress().read(),

@@ -226,7 +226,7 @@ public final class DataDirectory implements Closeable {
             } catch (IOException other) {
                 throw Diagnosis.ofLoad(this, other);
             }
-            return new RecoveredState<>(empty, List.of(), Zxid.UNKNOWN, false, 0, 0);
+            return new RecoveredState<>(empty, List.of(), Zxid.UNKNOWN, false, 0);
         }
     }
 

@@ -12,6 +12,5 @@ import java.util.List;
 /// @param lastLogged the end of the history; {@link Zxid#UNKNOWN} if the directory is empty and was not declared new
 /// @param mayVote false for an empty directory that was not declared new
 /// @param replayedTxns how many txns were replayed after the snapshot
-/// @param replayedBytes the total size of those txns
 public record RecoveredState<T extends SnapshotSource>(
-        T state, List<LoggedTxn> recent, Zxid lastLogged, boolean mayVote, long replayedTxns, long replayedBytes) {}
+        T state, List<LoggedTxn> recent, Zxid lastLogged, boolean mayVote, long replayedTxns) {}

@@ -142,10 +142,10 @@ final class Recovery<T extends SnapshotSource> {
             LOG.warn(
                     "{} is empty and was not declared new: this server votes only after a leader has synchronized it",
                     snapshotDirectory);
-            return new RecoveredState<>(state, List.of(), Zxid.UNKNOWN, false, 0, 0);
+            return new RecoveredState<>(state, List.of(), Zxid.UNKNOWN, false, 0);
         }
         writeFirstSnapshot(state);
-        return new RecoveredState<>(state, List.of(), Zxid.ZERO, true, 0, 0);
+        return new RecoveredState<>(state, List.of(), Zxid.ZERO, true, 0);
     }
 
     /// A server writes its first snapshot before it accepts an epoch. So an accepted epoch without a history
@@ -195,7 +195,7 @@ final class Recovery<T extends SnapshotSource> {
         }
         List<LoggedTxn> recent = replay.recent(last);
         compareDigests(replay.state, recent);
-        return new RecoveredState<>(loader.finish(replay.state), recent, last, true, replay.txns, replay.bytes);
+        return new RecoveredState<>(loader.finish(replay.state), recent, last, true, replay.txns);
     }
 
     /// Compares the tree with the digest that the leader stored in the last txn. A mismatch is only a warning,
@@ -219,7 +219,6 @@ final class Recovery<T extends SnapshotSource> {
         private T state;
         private Zxid lastCovered = Zxid.ZERO;
         private long txns;
-        private long bytes;
 
         Replay(T state, Zxid base, List<Zxid> damaged) {
             this.state = state;
@@ -253,7 +252,6 @@ final class Recovery<T extends SnapshotSource> {
             damagedNotReached.remove(txn.zxid());
             state = loader.apply(state, txn);
             txns++;
-            bytes += entry.bytes().length;
         }
 
         @Override

@@ -104,8 +104,6 @@ class RecoveryTest {
         directory.append(1, 4, 5);
         RecoveredState<Tree> loaded = directory.load();
         assertThat(loaded.replayedTxns()).isEqualTo(2);
-        assertThat(loaded.replayedBytes())
-                .isEqualTo(Txns.at(1, 4).encoded().length + Txns.at(1, 5).encoded().length);
     }
 
     // ---- the order of txns

@@ -38,7 +38,7 @@ final class MemoryDisk implements ServerDisk {
                 currentEpoch,
                 rejoin,
                 false,
-                Recovered.Replayed.NOTHING,
+                0,
                 peerTxnLimits,
                 roster,
                 Progress.NONE,

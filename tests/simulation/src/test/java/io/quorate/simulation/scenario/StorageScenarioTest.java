@@ -41,6 +41,13 @@ final class StorageScenarioTest {
         return DiskCopy.copyOf(scenario, follower);
     }
 
+    /// A start then needs every log file.
+    private static DiskCopy diskWithFirstSnapshotOnly() {
+        DiskCopy diskCopy = usedDisk(1000);
+        diskCopy.snapshots().stream().skip(1).forEach(diskCopy::delete);
+        return diskCopy;
+    }
+
     /// I-DURABLE: the power fails right after the first txn of a new log file is acknowledged. The file's
     /// directory entry must be durable too.
     @Test
@@ -61,7 +68,7 @@ final class StorageScenarioTest {
     /// state with a gap.
     @Test
     void aDamagedRecordInAnOldLogFileIsNotPassedOver() {
-        DiskCopy diskCopy = usedDisk(1000);
+        DiskCopy diskCopy = diskWithFirstSnapshotOnly();
         List<Path> logs = diskCopy.logs();
         assertThat(logs).hasSizeGreaterThan(1);
         diskCopy.flipIn(logs.getFirst(), "/n5");
@@ -109,7 +116,7 @@ final class StorageScenarioTest {
     /// `snapshot.trust.empty` is set; then it replays the logs.
     @Test
     void aLogWithoutASnapshotIsRefused() {
-        DiskCopy diskCopy = usedDisk(1000);
+        DiskCopy diskCopy = diskWithFirstSnapshotOnly();
         Recovered before = diskCopy.recover();
         diskCopy.snapshots().forEach(diskCopy::delete);
         diskCopy.refusesToStart("snapshot.trust.empty");

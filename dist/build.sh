@@ -15,7 +15,12 @@ project_version() {
   sed -n 's#^  <version>\(.*\)</version>#\1#p' "$root/pom.xml"
 }
 
+have() { command -v "$1" >/dev/null 2>&1; }
+
+may_become_root() { [ "$(id -u)" = 0 ] || have sudo; }
+
 as_root() {
+  may_become_root || { say "This needs root, and there is no sudo: $*" && return 1; }
   if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi
 }
 
@@ -46,36 +51,50 @@ apt_install() {
 }
 
 can_install_java() {
-  command -v apt-get >/dev/null 2>&1 || command -v micromamba >/dev/null 2>&1
+  { have apt-get && may_become_root; } || have micromamba
 }
 
 # install_java RELEASE jre|jdk. A Debian release has one or two Javas; conda-forge has the others.
 install_java() {
-  local home=/opt/conda-openjdk-$1/lib/jvm authorities=/etc/ssl/certs/java/cacerts
-  if command -v apt-get >/dev/null 2>&1 && apt_install "openjdk-$1-$2-headless" 2>/dev/null; then return 0; fi
-  command -v micromamba >/dev/null 2>&1 &&
-    as_root "$(command -v micromamba)" create -q -y -p "/opt/conda-openjdk-$1" -c conda-forge "openjdk=$1" >/dev/null &&
-    as_root mkdir -p /usr/lib/jvm &&
-    as_root ln -sfn "$home" "/usr/lib/jvm/conda-openjdk-$1" || return
+  local errors=""
+  if have apt-get && may_become_root; then
+    ! errors=$(apt_install "openjdk-$1-$2-headless" 2>&1) || return 0
+  fi
+  ! have micromamba || ! install_conda_java "$1" || return 0
+  [ -z "$errors" ] || say "apt-get could not install openjdk-$1-$2-headless: $errors"
+  return 1
+}
+
+# install_conda_java RELEASE: for all users if possible, else for this one. `search_java` knows both places.
+install_conda_java() {
+  local prefix=/opt/conda-openjdk-$1 links=/usr/lib/jvm authorities=/etc/ssl/certs/java/cacerts as=as_root home
+  if ! as_root true 2>/dev/null; then
+    links=$HOME/.jdks prefix=$HOME/.jdks/.conda-openjdk-$1 as=env
+  fi
+  home=$prefix/lib/jvm
+  $as "$(command -v micromamba)" create -q -y -p "$prefix" -c conda-forge "openjdk=$1" >/dev/null &&
+    $as mkdir -p "$links" &&
+    $as ln -sfn "$home" "$links/conda-openjdk-$1" || return
   # Scripts and tests recognize a Java by this file, which conda-forge's Java 11 lacks.
-  [ -f "$home/release" ] || echo "JAVA_VERSION=\"$1\"" | as_root tee "$home/release" >/dev/null
+  [ -f "$home/release" ] || echo "JAVA_VERSION=\"$1\"" | $as tee "$home/release" >/dev/null
   # Trust the machine's authorities, as Debian's Java does. Otherwise Maven cannot download through a company's proxy.
-  [ ! -f "$authorities" ] || as_root ln -sf "$authorities" "$home/lib/security/cacerts"
+  [ ! -f "$authorities" ] || $as ln -sf "$authorities" "$home/lib/security/cacerts"
 }
 
 need_jdk() {
   local found
   if ! find_java jdk >/dev/null && can_install_java && agreed "Building needs a JDK $QUORATE_JDK_RELEASE. Install it?"; then
-    install_java "$QUORATE_JDK_RELEASE" jdk
+    install_java "$QUORATE_JDK_RELEASE" jdk || say "The JDK could not be installed."
   fi
-  found=$(find_java jdk) || die "$(explain_java jdk)"
+  found=$(find_java jdk) || die "$(explain_java jdk)
+Without root, unpack a JDK in ~/.jdks."
   export JAVA_HOME=$found
 }
 
 # Runs the installed Maven, or else the wrapper, which downloads one. `maven_launcher` may name another command.
 maven() {
   local command=$root/mvnw options
-  ! command -v mvn >/dev/null 2>&1 || command=mvn
+  ! have mvn || command=mvn
   # Compiling inside Maven takes a fifth less CPU time than a process for each module, and needs that process's options.
   options=$(sed -n 's#.*<arg>-J\(.*\)</arg>#\1#p' "$root/pom.xml" | tr '\n' ' ')
   case ${MAVEN_OPTS:-} in *-XX:+Use*GC*) options=${options/-XX:+UseSerialGC/} ;; esac

@@ -46,10 +46,9 @@ java_is_usable() {
   [ "$(java_release_of "$1")" -ge "$3" ]
 }
 
-# The home of `java` on the PATH. Follows symbolic links without `readlink -f`, which old macOS lacks.
-java_home_on_path() {
-  local file target
-  file=$(command -v java 2>/dev/null) || return 1
+# java_home_of PROGRAM. Follows symbolic links without `readlink -f`, which old macOS lacks.
+java_home_of() {
+  local file=$1 target home
   while [ -L "$file" ]; do
     target=$(readlink "$file")
     case $target in
@@ -57,18 +56,40 @@ java_home_on_path() {
       *) file=$(dirname "$file")/$target ;;
     esac
   done
-  (cd -P "$(dirname "$file")/.." 2>/dev/null && pwd)
+  home=$(cd -P "$(dirname "$file")/.." 2>/dev/null && pwd) || return 1
+  if only_forwards "$home"; then
+    home=$(unset JAVA_HOME && "$1" -XshowSettings:properties -version 2>&1 </dev/null | sed -n 's/^ *java\.home = //p')
+  fi
+  [ -n "$home" ] && echo "$home"
+}
+
+# Whether a directory has no Java, but only a program that chooses one: the shim of a version manager, or /usr/bin/java
+# on macOS. That program runs $JAVA_HOME/bin/java, and so itself for ever if JAVA_HOME names its directory.
+only_forwards() {
+  [ ! -r "$1/release" ] || return 1
+  [ "${1##*/}" = usr ] || [ ! -f "$1/bin/java" ] || grep -q '[$]{*JAVA_HOME' "$1/bin/java"
+}
+
+java_home_on_path() {
+  local file
+  file=$(command -v java 2>/dev/null) && java_home_of "$file"
+}
+
+# JAVA_HOME, or the home of the Java to which it forwards.
+chosen_java_home() {
+  [ -n "${JAVA_HOME:-}" ] && [ -x "$JAVA_HOME/bin/java" ] || return 1
+  if only_forwards "${JAVA_HOME%/}"; then java_home_of "$JAVA_HOME/bin/java"; else echo "$JAVA_HOME"; fi
 }
 
 # Set by the scripts: the distribution's own directory, which may bring a Java.
 QUORATE_HOME=${QUORATE_HOME:-}
 
 find_java() {
-  local need=$1 min=$QUORATE_JAVA_RELEASE
+  local need=$1 min=$QUORATE_JAVA_RELEASE home
   [ "$need" = jre ] || min=$QUORATE_JDK_RELEASE
   # The user's choice comes first, even if a newer Java is installed.
-  if [ -n "${JAVA_HOME:-}" ] && java_is_usable "$JAVA_HOME" "$need" "$min"; then
-    echo "$JAVA_HOME"
+  if home=$(chosen_java_home) && java_is_usable "$home" "$need" "$min"; then
+    echo "$home"
     return 0
   fi
   if [ -n "$QUORATE_HOME" ] && java_is_usable "$QUORATE_HOME/runtime" "$need" "$min"; then
@@ -116,8 +137,10 @@ explain_java() {
     what="a JDK"
   fi
   if [ -n "${JAVA_HOME:-}" ]; then
-    if [ -x "$JAVA_HOME/bin/java" ]; then
-      seen=" (JAVA_HOME is Java $(java_release_of "$JAVA_HOME"))"
+    if home=$(chosen_java_home); then
+      seen=" (JAVA_HOME is Java $(java_release_of "$home"))"
+    elif [ -x "$JAVA_HOME/bin/java" ]; then
+      seen=" (JAVA_HOME is $JAVA_HOME, whose bin/java finds no Java)"
     else
       seen=" (JAVA_HOME is $JAVA_HOME, where there is no bin/java)"
     fi
@@ -275,6 +298,15 @@ server_options() {
   jvm_options "${tuning[@]}" "$@"
 }
 
+# Whether pages of the heap cost nothing until they are used. Needs `all_flags`.
+is_untouched_heap_free() {
+  local mode=0
+  case $all_flags in *:+AlwaysPreTouch*) return 1 ;; esac
+  # In mode 2, which PostgreSQL's manual advises, all that is committed counts against a limit for the whole machine.
+  [ ! -r /proc/sys/vm/overcommit_memory ] || read -r mode </proc/sys/vm/overcommit_memory
+  [ "$mode" != 2 ] && [ "$(ulimit -d)" = unlimited ]
+}
+
 add_collector() {
   local all_flags
   list_flags
@@ -286,10 +318,7 @@ add_collector() {
       local tuning=()
       if [ "$1" = G1GC ]; then
         tuning=(
-          # Commit the whole heap at the start: untouched pages take no memory. A growing heap takes more, as G1
-          # allocates in the newly added regions and leaves the old ones resident. An idle server returns memory with
-          # System.gc(), which must therefore be concurrent.
-          -XX:InitialRAMPercentage=100
+          # The heap does not shrink. An idle server returns memory with System.gc(), which must therefore be concurrent.
           -XX:MaxHeapFreeRatio=100
           -XX:+ExplicitGCInvokesConcurrent
           # A larger young generation costs memory and gains no throughput; with 64 MB, creates cost 10 % more.
@@ -301,6 +330,9 @@ add_collector() {
         )
         # shellcheck disable=SC2207  # one option or none
         tuning+=($(trim_native))
+        # Commit the whole heap at the start. A growing heap takes more memory, as G1 allocates in the newly added
+        # regions and leaves the old ones resident. Linux refuses to commit more than the machine's memory at once.
+        ! is_untouched_heap_free || tuning+=(-XX:InitialRAMPercentage=80)
       fi
       # The user's flags override the tuning. They may have turned this collector off in favour of a removed one.
       JVM_OPTIONS=(${tuning[@]+"${tuning[@]}"} "${JVM_OPTIONS[@]}" "-XX:+Use$1")

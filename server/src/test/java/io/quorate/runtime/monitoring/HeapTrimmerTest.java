@@ -57,7 +57,7 @@ final class HeapTrimmerTest {
                         "-XX:+UseG1GC",
                         "-XX:+ExplicitGCInvokesConcurrent",
                         "-Xmx200m",
-                        "-XX:InitialRAMPercentage=100",
+                        "-XX:InitialRAMPercentage=80",
                         "-XX:MaxNewSize=64m")
                 .split(" ", -1);
         long before = Long.parseLong(said[1]);

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// `./quorate` in a checkout, with stand-ins for Maven and for Java, which prints its arguments.
@@ -83,6 +84,36 @@ final class CheckoutTest extends OnTestbed {
                 .endsWith(
                         "-pl client/portable,client/spring,testkit/api -am -Dquick -Dmaven.test.skip=true -Papi install\n");
         assertThat(quorate(root, "install", "/opt").err()).contains("takes only options of Maven");
+    }
+
+    /// The shell's functions stand in for a machine without a JDK, and for its programs.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0    | apt-get      | E: Unable to locate package
+            1000 | apt-get sudo | E: Unable to locate package
+            1000 | apt-get      | Without root, unpack a JDK in ~/.jdks.
+            1000 | micromamba   | micromamba cannot write to /nowhere/.jdks/
+            """)
+    void aFailedInstallationOfTheJdkSaysWhy(int user, String programs, String reason) {
+        String script = """
+                root=$0 && . "$root/dist/build.sh"
+                find_java() { false; }
+                id() { echo %d; }
+                have() { [[ " %s " = *" $1 "* ]]; }
+                sudo() { "$@"; }
+                env() { [ "$1" != micromamba ] || "$@"; [ "$1" != DEBIAN_FRONTEND=noninteractive ] || "${@:2}"; false; }
+                apt-get() { [ "$1" = update ] || echo "E: Unable to locate package" >&2; }
+                micromamba() { echo "micromamba cannot write to $5" >&2; }
+                need_jdk
+                """.formatted(user, programs);
+        Outcome outcome = Command.of("bash", "-c", script, Archive.CHECKOUT.toString())
+                .with("CI", "true")
+                .with("HOME", "/nowhere")
+                .in(testbed.directory())
+                .run();
+
+        assertThat(outcome.exitCode()).isEqualTo(1);
+        assertThat(outcome.err()).contains(reason, "Quorate needs a JDK 25");
     }
 
     /// Otherwise the next build would be copied into the leftover directory.

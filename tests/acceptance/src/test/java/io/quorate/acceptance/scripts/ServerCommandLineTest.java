@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// `quorate server` and `zkServer.sh` start a server in the same way. Java is a stand-in that prints its arguments.
 final class ServerCommandLineTest extends OnTestbed {
@@ -77,6 +79,43 @@ final class ServerCommandLineTest extends OnTestbed {
 
         assertThat(server.run().succeeded())
                 .containsSubsequence("-XX:InlineSmallCode=1000", "-XX:InlineSmallCode=2500");
+    }
+
+    /// Linux refuses to commit the default heap on a machine of 1 GB. `PlatformsTest` has such a machine.
+    @Test
+    void theHeapIsCommittedInAdvanceOnlyAsFarAsThatIsFree() {
+        Command server = script("quorate", "server");
+        assertThat(server.run().succeeded()).doesNotContain("InitialRAMPercentage=100");
+        assertThat(server.withLimits("ulimit -d 900000").run().succeeded()).doesNotContain("InitialRAMPercentage");
+        assertThat(server.with("JVMFLAGS", "-XX:+AlwaysPreTouch").run().succeeded())
+                .doesNotContain("InitialRAMPercentage");
+    }
+
+    /// Like `/usr/bin/java` on macOS, the program runs the Java in `JAVA_HOME`, or else a default one.
+    @ParameterizedTest
+    @CsvSource({"usr/bin, ''", "usr/bin, usr", "usr/local/bin, ''", "manager/shims, ''"})
+    void aProgramThatForwardsToAJavaIsNotTakenForOne(String directory, String javaHome) throws IOException {
+        Files.writeString(file("bin/java"), """
+                #!/bin/sh
+                case $* in
+                  *-version) printf '    java.home = %s\\nopenjdk version "25.0.1"\\n' '$HERE' >&2 ;;
+                  *) echo "runs $0" ;;
+                esac
+                """.replace("$HERE", testbed.directory().toString()));
+        Path forwarder = Files.createDirectories(file(directory)).resolve("java");
+        Files.writeString(forwarder, """
+                #!/bin/sh
+                [ "$JAVA_HOME/bin/java" != "$0" ] || { echo "runs itself for ever" && exit 1; }
+                exec "${JAVA_HOME:-%s}/bin/java" "$@"
+                """.formatted(testbed.directory()));
+        assertThat(forwarder.toFile().setExecutable(true)).isTrue();
+
+        for (String name : new String[] {"quorate", "zkServer.sh"}) {
+            Command version = script(name, "version")
+                    .with("JAVA_HOME", javaHome.isEmpty() ? "" : file(javaHome).toString())
+                    .with("PATH", forwarder.getParent() + ":" + System.getenv("PATH"));
+            assertThat(version.run().succeeded()).isEqualTo("runs " + file("bin/java") + "\n");
+        }
     }
 
     /// With a log directory, the audit log would move from standard output to a file.

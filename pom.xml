@@ -519,7 +519,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Only for `./check`, which puts these jars on Maven's own class path. -->
+    <!-- Only for `./check all`, which puts these jars on Maven's own class path. -->
     <profile>
       <id>lint-jars</id>
       <dependencies>

@@ -13,7 +13,7 @@ jobs:
   linux:
     uses: ./.github/workflows/debian.yml
 
-  # The whole check needs Debian's packages and Linux namespaces.
+  # `./check all` needs Debian's packages and Linux namespaces.
   macos:
     runs-on: macos-15
     timeout-minutes: 50
@@ -28,10 +28,14 @@ jobs:
           cache: maven
       # Java waits for DNS if the machine's own name does not resolve.
       - run: echo "127.0.0.1 $(hostname)" | sudo tee -a /etc/hosts
-      # With the system's bash 3.2 and only 127.0.0.1, as on a user's machine.
+      # Where the JDK's installer puts it, so that /usr/bin/java finds it.
+      - run: sudo ln -s "${JAVA_HOME%/Contents/Home}" /Library/Java/JavaVirtualMachines/temurin-25.jdk
+      # As on a user's machine: no JAVA_HOME, only the system's programs with bash 3.2, and only 127.0.0.1.
       - name: Run the README's first command
         timeout-minutes: 15
         run: |
+          unset JAVA_HOME
+          PATH=/usr/bin:/bin:/usr/sbin:/sbin
           ./quorate build
           ./quorate up &
           up=$!
@@ -44,12 +48,8 @@ jobs:
           curl -fsS -o /dev/null http://127.0.0.1:8081/console/
           kill "$up"
           wait "$up" || test $? = 143
-      # The house rules parse all scripts, also those for Linux. Two tests of `server` listen on a second address.
-      - name: Prepare the tests
-        run: |
-          brew install bash
-          sudo ifconfig lo0 alias 127.0.0.2 up
-      - run: .ci/run quick
+      - name: Run the README's second command
+        run: env -u JAVA_HOME PATH=/usr/bin:/bin:/usr/sbin:/sbin ./check
         timeout-minutes: 25
       - if: failure()
         uses: actions/upload-artifact@v7

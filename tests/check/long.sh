@@ -12,22 +12,40 @@ parts() {
 
 part_names() { parts | cut -d ' ' -f 1; }
 
-# fingerprint SOURCES: a hash of the files that can change a result, whether committed or not.
+# files_in PATHSPEC...: whether committed or not.
+files_in() { git -c core.quotePath=false ls-files --cached --others --exclude-standard -- "$@"; }
+
+# pages_of NAME: the documents that the part's tests read, or the helpers in their packages.
+pages_of() {
+  local tests page named
+  tests=$(tests_of "$1")
+  [ -n "$tests" ] || return 0
+  named=$(files_in '*.java' | awk '
+      { package = $0; sub(/[^\/]*$/, "", package) }
+      NR == FNR { packages[package]; print; next }
+      package in packages && !/Test\.java$/' <(printf '%s\n' "$tests") - |
+    tr '\n' '\0' | xargs -0 grep -hs '\.md"' | grep -v writeString | grep -oE '[A-Za-z0-9_.-]+\.md"')
+  files_in '*.md' | while IFS= read -r page; do
+    [[ $'\n'$named != *$'\n'"${page##*/}"\"* ]] || printf '%s\n' "$page"
+  done
+}
+
+# fingerprint NAME SOURCES: a hash of the files that can change the part's result.
 fingerprint() {
   local paths files
-  case $1 in
+  case $2 in
     models) paths=(tests/model) ;;
-    simulation) paths=({core,sasl,server,client}/src/main tests/{simulation,oracle}/src) ;;
-    *) paths=(.) ;;
+    simulation) paths=(pom.xml {core,sasl,server,client}/{pom.xml,src/main} tests/{simulation,oracle}/{pom.xml,src}) ;;
+    *) paths=(. ':!docs' ':!.github') ;;
   esac
-  files=$(git -c core.quotePath=false ls-files --cached --others --exclude-standard -- "${paths[@]}" | sort -u |
+  files=$({ files_in "${paths[@]}" ':!*.md' && pages_of "$1"; } | sort -u |
     while IFS= read -r file; do [ ! -f "$file" ] || printf '%s\n' "$file"; done)
   { printf '%s\n' "$files" && git hash-object --stdin-paths <<<"$files"; } | git hash-object --stdin
 }
 
 # tests_of NAME: the test classes whose first matching line in parts.txt is that of this part.
 tests_of() {
-  git ls-files --cached --others --exclude-standard -- '*/src/test/java/*Test.java' ':!examples' |
+  files_in '*/src/test/java/*Test.java' ':!examples' |
     awk -v part="${1%-[0-9]*}" '
       NR == FNR { if (/^[a-z]/) for (i = 4; i <= NF; i++) { name[++n] = $1; pattern[n] = $i }; next }
       { for (i = 1; i <= n; i++) if ($0 ~ pattern[i]) { if (name[i] == part) print; next } }' tests/check/parts.txt -
@@ -58,7 +76,7 @@ run_tests() {
 # run_part NAME SHARD SOURCES: leaves the logs and the file `result` in the part's directory.
 run_part() {
   local logs=$results/$1 started=$SECONDS result=passed sources
-  sources=$(fingerprint "$3")
+  sources=$(fingerprint "$1" "$3")
   rm -rf "$logs"
   mkdir -p "$logs" || die "Cannot write $logs."
   echo "=== $1"
@@ -78,7 +96,7 @@ result_of() {
   local result sources rest
   if ! read -r result sources rest 2>/dev/null <"$results/$1/result"; then
     echo open
-  elif [ "$sources" = "$(fingerprint "$2")" ]; then
+  elif [ "$sources" = "$(fingerprint "$1" "$2")" ]; then
     echo "$result $rest"
   else
     echo "outdated $rest"

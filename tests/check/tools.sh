@@ -1,10 +1,8 @@
 # shellcheck shell=bash
-# The programs that the whole check needs besides a JDK. Sourced after dist/build.sh.
-
-have() { command -v "$1" >/dev/null 2>&1; }
+# The programs that `./check all` needs besides a JDK. Sourced after dist/build.sh.
 
 # Prints the Debian packages of what is missing. The acceptance tests use clients in Python, C and JavaScript, a
-# Kerberos server, a browser and Prometheus. With the argument `long`, also nftables, Spin and Wine.
+# Kerberos server, a browser and Prometheus. With the argument `long`, also nftables, Spin, Wine and QEMU.
 missing_packages() {
   have shellcheck || echo shellcheck
   have git || echo git
@@ -25,6 +23,7 @@ missing_packages() {
   have prometheus && have promtool || echo prometheus
   [ "$1" != long ] || have nft || [ -x /usr/sbin/nft ] || echo nftables
   [ "$1" != long ] || have spin || echo spin
+  [ "$1" != long ] || { have qemu-system-x86_64 && [ -x /usr/sbin/mke2fs ]; } || echo qemu-system-x86 e2fsprogs
   [ "$1" != long ] || { have wine && [ -f /usr/share/i18n/locales/zh_CN ]; } || echo wine wine64 locales
 }
 
@@ -94,7 +93,7 @@ install_helm() (
 
 need_helm() {
   have helm || { agreed "The chart's tests need Helm. Install it in /usr/local/bin?" && install_helm && have helm; } ||
-    die "Helm is missing: put Helm 3.14 or newer on the PATH (https://helm.sh). ./check quick runs without it."
+    die "Helm is missing: put Helm 3.14 or newer on the PATH (https://helm.sh). ./check runs without it."
 }
 
 need_tools() {
@@ -103,8 +102,8 @@ need_tools() {
   [ -n "$packages" ] || is_ci || return 0
   if [ -n "$packages" ]; then
     say "The tests need these Debian packages, which are missing: $packages"
-    have apt-get || die "There is no apt-get to install them with. ./check quick runs without them."
-    agreed "Install them, and older Javas for the tests that use them?" || die "Nothing was installed. ./check quick runs without them."
+    have apt-get || die "There is no apt-get to install them with. ./check runs without them."
+    agreed "Install them, and older Javas for the tests that use them?" || die "Nothing was installed. ./check runs without them."
     # shellcheck disable=SC2086  # a list
     apt_install ${packages/prometheus/} || die "apt-get could not install them."
     [[ $packages != *prometheus* ]] || install_prometheus || die "Prometheus could not be installed."

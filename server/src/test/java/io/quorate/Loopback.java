@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Assumptions;
 
 /// Addresses on the loopback interface, and plain sockets to them.
 public final class Loopback {
@@ -26,6 +27,16 @@ public final class Loopback {
     /// An address on which no socket listens, and which no other test takes.
     public static InetSocketAddress vacant() {
         return at(Ports.reserve());
+    }
+
+    /// Another loopback address. Skips the test where only root can add one, as on macOS.
+    public static InetAddress second() {
+        InetAddress address = InetAddress.ofLiteral("127.0.0.2");
+        try (ServerSocket _ = new ServerSocket(0, 1, address)) {
+            return address;
+        } catch (IOException e) {
+            return Assumptions.abort("cannot listen on 127.0.0.2: " + e.getMessage());
+        }
     }
 
     public static ServerSocket listen() throws IOException {

@@ -127,7 +127,7 @@ final class ElectionPortTest {
 
     @Test
     void allAddressesAreBoundAndAdvertised() throws Exception {
-        InetSocketAddress second = new InetSocketAddress(InetAddress.getByName("127.0.0.2"), 0);
+        InetSocketAddress second = new InetSocketAddress(Loopback.second(), 0);
         ElectionPort both = opened.add(RawPeer.port(2, mailbox, Loopback.ANY_PORT, second));
         both.awaitBound();
         ElectionCodec.Hello hello = ElectionCodec.readHello(both.hello());

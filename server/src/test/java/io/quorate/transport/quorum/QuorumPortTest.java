@@ -174,7 +174,7 @@ final class QuorumPortTest extends QuorumPortFixture {
     @Test
     void learnersAreAcceptedAtEveryAddress() throws Exception {
         List<InetSocketAddress> addresses =
-                List.of(Loopback.vacant(), new InetSocketAddress("127.0.0.2", Ports.reserve()));
+                List.of(Loopback.vacant(), new InetSocketAddress(Loopback.second(), Ports.reserve()));
         QuorumPort several = leaderWith(addresses, List.of(), 1 << 20);
         several.acceptLearners(true);
         for (int i = 0; i < addresses.size(); i++) {

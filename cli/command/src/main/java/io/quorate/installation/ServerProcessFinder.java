@@ -83,7 +83,7 @@ public final class ServerProcessFinder {
     }
 
     /// Empty if they are unknown. `ProcessHandle` cuts long command lines, and class paths are long.
-    static List<String> arguments(ProcessHandle process) {
+    public static List<String> arguments(ProcessHandle process) {
         Path file = Path.of("/proc", Long.toString(process.pid()), "cmdline");
         try {
             return Stream.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8).split("\0", -1))

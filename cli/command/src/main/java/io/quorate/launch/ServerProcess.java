@@ -6,6 +6,7 @@ import io.quorate.launch.ServerStatus.State;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
@@ -156,13 +157,20 @@ final class ServerProcess {
 
     /// A process of an earlier `up` that was killed before it could stop its servers.
     static Optional<ProcessHandle> findLeftOver(LocalServer server) {
-        String config = server.config().toString();
         return ServerProcessFinder.ofPidFile(server.pid())
                 .filter(handle -> mayHaveWritten(handle, server.pid()))
-                .filter(handle -> handle.info()
-                        .commandLine()
-                        .map(line -> line.contains(config))
-                        .orElse(true));
+                .filter(handle -> mayUse(server.config(), ServerProcessFinder.arguments(handle)));
+    }
+
+    /// The earlier `up` may have reached the directory through another link.
+    ///
+    /// @param arguments of a process; empty if they are unknown
+    private static boolean mayUse(Path config, List<String> arguments) {
+        try {
+            return arguments.isEmpty() || Files.isSameFile(config, Path.of(arguments.getLast()));
+        } catch (IOException | InvalidPathException ignored) {
+            return false;
+        }
     }
 
     /// Windows reuses pids soon, and shows no command lines. But a later process has started after the file was

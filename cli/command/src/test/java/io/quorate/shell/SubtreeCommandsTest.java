@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.command.AtApacheServer;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -93,13 +94,20 @@ final class SubtreeCommandsTest extends AtApacheServer {
 
     @Test
     void anImportThatFailsLeavesNoOtherAclThanThatOfTheFile() throws Exception {
-        String file = Files.writeString(directory.resolve("twice.json"), """
-                {"path": "/a", "znodes": [{"path": "/a", "acl": ["world:anyone:r"]}, {"path": "/a/b"}, {"path": "/a/b"}]}
+        String file = Files.writeString(directory.resolve("late.json"), """
+                {"path": "/", "znodes": [{"path": "/a", "acl": ["world:anyone:r"]}, {"path": "/a/b"}, {"path": "/app"}]}
                 """).toString();
-        assertThat(run("import", file).err()).startsWith("/a/b exists already");
+        assertThat(run("import", file).err()).startsWith("/app exists already");
         assertThat(out("getAcl", "/a")).isEqualTo("'world,'anyone\n: r\n");
+        Path _ = Files.writeString(Path.of(file), """
+                {"path": "/a", "znodes": [{"path": "/a", "acl": ["world:anyone:r"]}, {"path": "/a/locks"}]}
+                """);
         assertThat(run("import", file, "/app").err()).startsWith("/app exists already");
         assertThat(out("getAcl", "/app")).isEqualTo("'world,'anyone\n: cdrwa\n");
+        // The failure comes while /app has the temporary entry.
+        run("setAcl", "/app/locks", "world:anyone:r");
+        assertThat(run("import", "-f", file, "/app").err()).contains("/app/locks");
+        assertThat(out("getAcl", "/app")).isEqualTo("'world,'anyone\n: r\n");
     }
 
     @Test

@@ -5,17 +5,22 @@ import io.quorate.client.Client;
 import io.quorate.client.RequestException;
 import io.quorate.subtree.ExportReader;
 import io.quorate.subtree.ExportedZnode;
+import io.quorate.subtree.ImportCheck;
+import io.quorate.subtree.InvalidFileException;
+import io.quorate.subtree.ListedZnode;
 import io.quorate.subtree.SubtreeImport;
 import io.quorate.subtree.ZnodePaths;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /// The znodes of an exported file, which is read completely before anything is changed.
 ///
 /// @param from the root path of the znodes
-record UploadedFile(String from, List<ExportedZnode> znodes) {
+/// @param znodes each directly before its descendants
+record UploadedFile(String from, List<ListedZnode> znodes) {
     /// The longest escape for one byte, in JSON.
     private static final int ESCAPE_BYTES = 6;
 
@@ -31,14 +36,17 @@ record UploadedFile(String from, List<ExportedZnode> znodes) {
         SubtreeBudget budget = new SubtreeBudget(() -> tooLarge(SubtreeBudget.MAX_BYTES, "bytes"));
         // The parsers read ahead, which matters if znodes are small.
         long maxZnodeBytes = Math.min(MAX_ZNODE_BYTES, (long) ESCAPE_BYTES * maxDataBytes + (64 << 10));
-        List<ExportedZnode> znodes = new ArrayList<>();
+        List<ListedZnode> znodes = new ArrayList<>();
         long counters = 0;
         try {
-            ExportReader reader = new ExportReader(file, "", maxZnodeBytes, false);
-            for (ExportedZnode znode = reader.next(); znode != null; znode = reader.next()) {
+            ExportReader reader = new ExportReader(file, "", maxZnodeBytes);
+            for (ListedZnode listed = reader.next(); listed != null; listed = reader.next()) {
+                ExportedZnode znode = listed.znode();
                 budget.addPath(znode.path());
                 budget.add(znode.data().length);
-                znodes.add(new ExportedZnode(znode.path(), znode.data(), budget.addAcl(znode.acl()), znode.counter()));
+                znodes.add(new ListedZnode(
+                        new ExportedZnode(znode.path(), znode.data(), budget.addAcl(znode.acl()), znode.counter()),
+                        listed.line()));
                 counters += Math.max(0, znode.counter());
                 if (znodes.size() > SubtreeBudget.MAX_ZNODES) {
                     throw tooLarge(SubtreeBudget.MAX_ZNODES, "znodes");
@@ -47,11 +55,33 @@ record UploadedFile(String from, List<ExportedZnode> znodes) {
                     throw tooLarge(MAX_COUNTERS, "sequence numbers");
                 }
             }
+            sort(znodes);
             return new UploadedFile(reader.path(), znodes);
         } catch (ExportReader.ZnodeTooLargeException e) {
             throw tooLarge(maxZnodeBytes, "bytes for one znode");
         } catch (IOException e) {
             throw new HttpErrorException(400, "This is not an exported file: " + e.getMessage());
+        }
+    }
+
+    private static void sort(List<ListedZnode> znodes) throws InvalidFileException {
+        znodes.sort(Comparator.comparing(ListedZnode::path, ZnodePaths::compare));
+        for (int i = 1; i < znodes.size(); i++) {
+            if (znodes.get(i).path().equals(znodes.get(i - 1).path())) {
+                throw znodes.get(i - 1).repeatedAt(znodes.get(i).line());
+            }
+        }
+    }
+
+    private void check(Client client, String to) throws InterruptedException, HttpErrorException {
+        ImportCheck check = new ImportCheck(client);
+        try {
+            for (ListedZnode znode : znodes) {
+                check.add(znode);
+            }
+            check.finish(from, to);
+        } catch (InvalidFileException e) {
+            throw new HttpErrorException(400, "Nothing was imported: " + e.getMessage());
         }
     }
 
@@ -71,12 +101,15 @@ record UploadedFile(String from, List<ExportedZnode> znodes) {
 
     /// @param to where the topmost znode of the file is created
     Fields run(Client client, String to, boolean overwrites) throws InterruptedException, HttpErrorException {
+        check(client, to);
         SubtreeImport run = new SubtreeImport(client, from, to, overwrites);
         int done = 0;
         try {
             for (; done < znodes.size(); done++) {
                 // One at a time, so that nothing is created after a failure.
-                run.add(znodes.get(done), done + 1 < znodes.size() ? znodes.get(done + 1) : null);
+                run.add(
+                        znodes.get(done).znode(),
+                        done + 1 < znodes.size() ? znodes.get(done + 1).znode() : null);
                 run.flush();
             }
             run.finish();
@@ -88,8 +121,8 @@ record UploadedFile(String from, List<ExportedZnode> znodes) {
         } finally {
             run.restoreAcls();
         }
-        for (ExportedZnode znode : znodes) {
-            run.raiseCounter(znode);
+        for (ListedZnode listed : znodes) {
+            run.raiseCounter(listed.znode());
         }
         return new Fields().with("path", to).with("count", done);
     }

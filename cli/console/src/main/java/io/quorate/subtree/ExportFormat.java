@@ -6,7 +6,6 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.util.Locale;
-import org.yaml.snakeyaml.LoaderOptions;
 
 /// The syntax of an exported file.
 public enum ExportFormat {
@@ -36,19 +35,13 @@ public enum ExportFormat {
         return JSON;
     }
 
-    /// Without the libraries' limits on the length of a document or a string, which exported files exceed.
+    /// Without the library's limit on the length of a string, which exported files exceed.
     public JsonFactory factory() {
         StreamReadConstraints constraints = StreamReadConstraints.builder()
                 .maxStringLength(Integer.MAX_VALUE)
                 .build();
-        if (this == JSON) {
-            return JsonFactory.builder().streamReadConstraints(constraints).build();
-        }
-        LoaderOptions options = new LoaderOptions();
-        options.setCodePointLimit(Integer.MAX_VALUE);
-        return YAMLFactory.builder()
-                .loaderOptions(options)
-                .streamReadConstraints(constraints)
-                .build();
+        return this == JSON
+                ? JsonFactory.builder().streamReadConstraints(constraints).build()
+                : YAMLFactory.builder().build();
     }
 }

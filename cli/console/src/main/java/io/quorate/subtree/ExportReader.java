@@ -1,24 +1,21 @@
 package io.quorate.subtree;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import io.quorate.client.ZnodePath;
-import io.quorate.model.Acl;
-import java.io.BufferedInputStream;
-import java.io.FilterInputStream;
+import io.quorate.subtree.Token.Kind;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Reads an exported file, one znode after another. Only the current znode is in memory. The caller closes the stream.
+///
+/// People edit such files, and programs generate them. Whatever would be ignored or guessed is an error.
 public final class ExportReader {
-    /// The memory for an entry of an ACL, which can be 5 bytes long in the file.
-    private static final int ACL_ENTRY_BYTES = 100;
+    /// The console's export reports in these fields what it has left out.
+    private static final Set<String> REPORTS = Set.of("omitted", "omittedPaths");
 
     /// A single znode takes more of the file than the reader was allowed to hold.
     public static final class ZnodeTooLargeException extends IOException {
@@ -27,41 +24,43 @@ public final class ExportReader {
         }
     }
 
-    private final long maxZnodeBytes;
-    private final boolean strict;
-    private final JsonParser in;
-    private long znodeBytes;
-    private boolean hasList;
+    /// The deepest znode at or above all that were read up to a line.
+    private record CommonTop(String path, int line) {}
+
+    private final ValueReader in;
+    private final Set<String> fields = new HashSet<>();
+
+    /// Each is above the one before. They locate a znode outside the root path, which may come last.
+    private final List<CommonTop> tops = new ArrayList<>();
+
     private boolean inList;
     private @Nullable String path;
 
-    /// The deepest znode at or above all that were read.
-    private @Nullable String commonTop;
-
     /// @param name of the file; unless it stands for YAML, the content tells the format
-    /// @param maxZnodeBytes how much of the file one znode may take
-    /// @param strict whether a znode with an unknown field is an error
-    public ExportReader(InputStream file, String name, long maxZnodeBytes, boolean strict) throws IOException {
-        this.maxZnodeBytes = maxZnodeBytes;
-        this.strict = strict;
-        BufferedInputStream buffered = new BufferedInputStream(new Bounded(file));
-        ExportFormat format =
-                ExportFormat.ofName(name) == ExportFormat.YAML ? ExportFormat.YAML : ExportFormat.ofContent(buffered);
-        this.in = format.factory().createParser(buffered).disable(JsonParser.Feature.AUTO_CLOSE_SOURCE);
+    /// @param maxZnodeBytes how much of the file one znode may take, with the values of its aliases
+    public ExportReader(InputStream file, String name, long maxZnodeBytes) throws IOException {
+        in = new ValueReader(file, name, maxZnodeBytes);
     }
 
     /// The next znode; null at the end of a valid file.
     ///
-    /// @throws IOException with the line and what was expected there
-    public @Nullable ExportedZnode next() throws IOException {
-        try {
-            znodeBytes = 0;
-            return advance() ? znode() : null;
-        } catch (JsonProcessingException e) {
-            // The YAML parser wraps the failures of its stream.
-            checkSize();
-            throw e;
+    /// @throws InvalidFileException with the line and what was expected there
+    public @Nullable ListedZnode next() throws IOException {
+        in.beginZnode();
+        if (!inList) {
+            Token first = in.nextToken();
+            expect(first.kind() == Kind.OBJECT, first, "an object with path and znodes");
+            inList = true;
+            if (!readFields()) {
+                return null;
+            }
         }
+        Token token = in.nextToken();
+        if (token.kind() != Kind.END) {
+            return znode(in.value(token));
+        }
+        boolean unused = readFields();
+        return null;
     }
 
     /// Returns the root path of the znodes. It may come last in the file, so call this after reading all znodes.
@@ -69,124 +68,71 @@ public final class ExportReader {
         return Objects.requireNonNull(path, "the file was not read to its end");
     }
 
-    /// @return whether a znode begins
-    private boolean advance() throws IOException {
-        if (inList) {
-            if (in.nextToken() == JsonToken.START_OBJECT) {
-                return true;
+    /// Reads the fields of the outer object.
+    ///
+    /// @return true at the beginning of the list of znodes, false at the end of the file
+    private boolean readFields() throws IOException {
+        Token token = in.nextToken();
+        for (; token.kind() != Kind.END; token = in.nextToken()) {
+            FileValue name = in.value(token);
+            if (!fields.add(ValueReader.nameOf(name))) {
+                throw ValueReader.twice(name);
             }
-            expect(in.currentToken() == JsonToken.END_ARRAY, "a znode with a path");
-            inList = false;
-        } else {
-            expect(in.nextToken() == JsonToken.START_OBJECT, "an object with path and znodes");
-        }
-        while (in.nextToken() == JsonToken.FIELD_NAME) {
-            String field = in.currentName();
-            in.nextToken();
-            switch (field) {
-                case "path" -> path = readPath();
+            Token first = in.nextToken();
+            switch (name.text()) {
+                case "path" -> path = ZnodeFields.path(in.value(first));
                 case "znodes" -> {
-                    expect(!hasList && in.currentToken() == JsonToken.START_ARRAY, "one list of znodes");
-                    hasList = true;
-                    inList = true;
-                    return advance();
+                    expect(first.kind() == Kind.LIST, first, "a list of znodes");
+                    return true;
                 }
-                default -> in.skipChildren();
+                default -> skip(name, first);
             }
         }
-        expect(path != null && hasList, "path and znodes");
-        expect(commonTop == null || ZnodePaths.isWithin(commonTop, path()), "only znodes below " + path);
+        expect(path != null && fields.contains("znodes"), token, "path and znodes");
+        checkEnd();
         return false;
     }
 
-    private ExportedZnode znode() throws IOException {
-        String own = "";
-        byte[] data = {};
-        List<Acl> acl = Acl.OPEN;
-        int counter = -1;
-        while (in.nextToken() == JsonToken.FIELD_NAME) {
-            String field = in.currentName();
-            in.nextToken();
-            switch (field) {
-                case "path" -> own = readPath();
-                case "data" -> data = readText().getBytes(StandardCharsets.UTF_8);
-                case "base64" -> data = in.getBinaryValue();
-                case "acl" -> acl = readAcl();
-                case "counter" -> counter = in.getValueAsInt();
-                default -> {
-                    expect(!strict, "path, data, base64, acl or counter");
-                    in.skipChildren();
-                }
+    /// Any other field may be a znode's, with too little indentation, or a second list with a typo.
+    private void skip(FileValue name, Token first) throws IOException {
+        long before = in.anchorCount();
+        FileValue unused = in.value(first);
+        String field = name.text();
+        name.expect(!ZnodeFields.NAMES.contains(field), "path or znodes; move " + field + " into its znode");
+        name.expect(
+                REPORTS.contains(field) || field.startsWith("x-") || in.anchorCount() > before,
+                "path or znodes, not " + field + "; begin the name of a field of your own with x-");
+    }
+
+    private void checkEnd() throws IOException {
+        Token token = in.nextToken();
+        while (token.kind() == Kind.NULL && token.text().isEmpty()) {
+            // A line of three dashes, and nothing after it.
+            token = in.nextToken();
+        }
+        expect(token.kind() == Kind.END_OF_FILE, token, "the end of the file; import one document at a time");
+        for (CommonTop top : tops) {
+            if (!ZnodePaths.isWithin(top.path(), path())) {
+                throw new InvalidFileException(top.line(), "expected only znodes below " + path);
             }
         }
-        expect(!own.isEmpty() && in.currentToken() == JsonToken.END_OBJECT, "a znode with a path");
-        String top = commonTop == null ? own : commonTop;
-        while (!ZnodePaths.isWithin(own, top)) {
-            top = top.substring(0, Math.max(1, top.lastIndexOf('/')));
+    }
+
+    private ListedZnode znode(FileValue value) throws InvalidFileException {
+        ExportedZnode znode = ZnodeFields.read(value);
+        String top = tops.isEmpty() ? znode.path() : tops.getLast().path();
+        if (tops.isEmpty() || !ZnodePaths.isWithin(znode.path(), top)) {
+            while (!ZnodePaths.isWithin(znode.path(), top)) {
+                top = top.substring(0, Math.max(1, top.lastIndexOf('/')));
+            }
+            tops.add(new CommonTop(top, value.line()));
         }
-        commonTop = top;
-        return new ExportedZnode(own, data, acl, counter);
+        return new ListedZnode(znode, value.line());
     }
 
-    private String readText() throws IOException {
-        expect(in.currentToken() != null && in.currentToken().isScalarValue(), "text");
-        return in.getText();
-    }
-
-    private String readPath() throws IOException {
-        String text = readText();
-        try {
-            ZnodePath.check(text);
-        } catch (IllegalArgumentException e) {
-            expect(false, "the path of a znode: " + e.getMessage());
-        }
-        return text;
-    }
-
-    private List<Acl> readAcl() throws IOException {
-        String form = "a list of scheme:id:permissions, of the letters cdrwa";
-        expect(in.currentToken() == JsonToken.START_ARRAY, form);
-        List<Acl> acl = new ArrayList<>();
-        while (in.nextToken() == JsonToken.VALUE_STRING) {
-            Acl entry = AclEntry.parse(in.getText());
-            expect(entry != null, form);
-            acl.add(entry);
-            znodeBytes += ACL_ENTRY_BYTES;
-            checkSize();
-        }
-        expect(in.currentToken() == JsonToken.END_ARRAY, form);
-        return acl;
-    }
-
-    private void expect(boolean met, String what) throws IOException {
+    private static void expect(boolean met, Token token, String what) throws InvalidFileException {
         if (!met) {
-            throw new IOException("line " + in.currentLocation().getLineNr() + ": expected " + what);
-        }
-    }
-
-    private void checkSize() throws ZnodeTooLargeException {
-        if (znodeBytes > maxZnodeBytes) {
-            throw new ZnodeTooLargeException(maxZnodeBytes);
-        }
-    }
-
-    /// The parsers hold a whole value in memory, so the bound is on what they read.
-    private final class Bounded extends FilterInputStream {
-        Bounded(InputStream file) {
-            super(file);
-        }
-
-        @Override
-        public int read(byte[] into, int offset, int length) throws IOException {
-            checkSize();
-            int count = super.read(into, offset, length);
-            znodeBytes += Math.max(0, count);
-            return count;
-        }
-
-        @Override
-        public void close() {
-            // The YAML parser closes its source at the end of the input.
+            throw new InvalidFileException(token.line(), "expected " + what);
         }
     }
 }

@@ -16,6 +16,18 @@ public final class ZnodePaths {
         return znode.equals(above) || znode.startsWith(ZnodePath.child(above, ""));
     }
 
+    /// The order of an export: each znode directly before its descendants, and siblings by name.
+    public static int compare(String one, String other) {
+        for (int i = 0; i < Math.min(one.length(), other.length()); i++) {
+            char left = one.charAt(i);
+            char right = other.charAt(i);
+            if (left != right) {
+                return left == '/' ? -1 : right == '/' ? 1 : left - right;
+            }
+        }
+        return one.length() - other.length();
+    }
+
     /// Returns the number of names in `path`; 0 for the root.
     public static int depth(String path) {
         return path.equals("/") ? 0 : (int) path.chars().filter(c -> c == '/').count();

@@ -207,6 +207,19 @@ final class SubtreeTransferTest {
     }
 
     @Test
+    void anEditedFileIsImportedWhollyOrNotAtAll() throws Exception {
+        String top = "path: /a\nznodes:\n- {path: /a/b, data: &same x}\n- path: /a\n  ";
+        for (String mistake : List.of("acls: ['world:anyone:r']", "acl: ['wrold:anyone:r']", "\n- path: /a/b")) {
+            HttpResponse<String> response = send("POST", "import?path=/edited", BodyPublishers.ofString(top + mistake));
+            assertThat(response.statusCode()).isEqualTo(400);
+            assertThat(response.body()).containsPattern("line [456]: ");
+            assertThat(Client.await(client.exists("/edited", false))).isEmpty();
+        }
+        succeeded("POST", "import?path=/edited", top + "data: *same");
+        assertThat(Client.await(client.getData("/edited", false)).data()).containsExactly('x');
+    }
+
+    @Test
     void aFileThatIsTooLargeInAnyWayChangesNothing() throws Exception {
         String top = "{\"path\": \"/a\", \"znodes\": [{\"path\": \"/a\"";
         for (BodyPublisher file : List.of(

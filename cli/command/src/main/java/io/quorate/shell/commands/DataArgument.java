@@ -32,7 +32,7 @@ final class DataArgument {
         if (file == null) {
             return word == null ? null : decoded(arguments, word.getBytes(StandardCharsets.UTF_8), shell);
         }
-        try (InputStream in = open(file, shell)) {
+        try (InputStream in = open(file, "set PATH -f -", shell)) {
             byte[] data = in.readNBytes(MAX_BYTES + 1);
             if (data.length > MAX_BYTES) {
                 throw new CommandException(file + " is larger than any znode can be.");
@@ -43,14 +43,17 @@ final class DataArgument {
         }
     }
 
-    private static InputStream open(String file, ShellSession shell) throws IOException {
+    /// Opens a file, or standard input for `-`.
+    ///
+    /// @param example of a command that reads standard input
+    static InputStream open(String file, String example, ShellSession shell) throws IOException {
         if (!file.equals("-")) {
             return Files.newInputStream(Path.of(file));
         }
         if (shell.history().count() > 0) {
             throw new CommandException(
-                    "Standard input is where the commands come from. Put the data into a file, or run `quorate shell"
-                            + " set PATH -f -` by itself.");
+                    "Standard input is where the commands come from. Put the data into a file, or run `quorate shell "
+                            + example + "` by itself.");
         }
         return System.in;
     }

@@ -7,8 +7,10 @@ import io.quorate.command.Progress;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.ExportReader;
-import io.quorate.subtree.ExportedZnode;
+import io.quorate.subtree.ImportCheck;
+import io.quorate.subtree.ListedZnode;
 import io.quorate.subtree.SubtreeImport;
+import io.quorate.subtree.ZnodePaths;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -19,8 +21,16 @@ import org.jspecify.annotations.Nullable;
 
 /// One run of `import`. It reads the file several times, so the file may have any size.
 final class FileImport {
+    /// No znode is larger. It stops aliases that multiply a value without end.
+    private static final long MAX_ZNODE_BYTES = 1L << 40;
+
     private interface Visitor {
-        void visit(ExportedZnode znode, @Nullable ExportedZnode next) throws InterruptedException;
+        void visit(ListedZnode znode, @Nullable ListedZnode next) throws IOException, InterruptedException;
+    }
+
+    /// The znodes of the file, each directly before its descendants.
+    private interface Ordered {
+        void forEach(Visitor visitor) throws IOException, InterruptedException;
     }
 
     private final Arguments arguments;
@@ -31,6 +41,7 @@ final class FileImport {
     private final AtomicLong visited = new AtomicLong();
 
     private boolean hasCounters;
+    private boolean isSorted = true;
 
     private FileImport(Arguments arguments, ShellSession shell, Progress progress) {
         this.arguments = arguments;
@@ -39,27 +50,29 @@ final class FileImport {
     }
 
     static void run(Arguments arguments, ShellSession shell) throws InterruptedException {
-        Path file = Path.of(arguments.word(0));
+        String name = arguments.word(0);
         try (Progress progress = Progress.onTerminal()) {
             FileImport run = new FileImport(arguments, shell, progress);
-            if (Files.isRegularFile(file)) {
-                run.from(file);
+            // On macOS, each opening of /dev/stdin goes on where the last one has ended.
+            if (!name.equals("-") && !name.equals("/dev/stdin") && Files.isRegularFile(Path.of(name))) {
+                run.from(Path.of(name));
             } else {
-                run.fromPipe(file);
+                run.fromPipe(name);
             }
         } catch (IOException e) {
-            throw Failures.ofFile("read", arguments.word(0), e);
+            throw Failures.ofFile("read", name.equals("-") ? "standard input" : name, e);
         }
     }
 
-    /// A pipe such as `/dev/stdin` can be read only once.
-    private void fromPipe(Path pipe) throws IOException, InterruptedException {
+    /// A pipe can be read only once.
+    private void fromPipe(String name) throws IOException, InterruptedException {
         // Only its owner can read it.
         Path copy = Files.createTempFile("quorate-import-", null);
         copy.toFile().deleteOnExit();
         try {
-            try (OutputStream out = Files.newOutputStream(copy)) {
-                Files.copy(pipe, out);
+            try (InputStream in = DataArgument.open(name, "import -", shell);
+                    OutputStream out = Files.newOutputStream(copy)) {
+                in.transferTo(out);
             }
             from(copy);
         } finally {
@@ -70,14 +83,32 @@ final class FileImport {
     private void from(Path file) throws IOException, InterruptedException {
         // The whole file is checked before anything is changed.
         progress.show(() -> "Checking the file: %,d znodes".formatted(visited.get()));
-        String from = read(file, (znode, next) -> hasCounters |= znode.counter() >= 0);
+        ImportCheck check = new ImportCheck(shell.client());
+        String from = read(file, (listed, next) -> {
+            hasCounters |= listed.znode().counter() >= 0;
+            isSorted &= next == null || ZnodePaths.compare(listed.path(), next.path()) < 0;
+            check.add(listed);
+        });
         long total = visited.get();
         String to = arguments.count() > 1 ? arguments.path(1) : from;
-        SubtreeImport run = new SubtreeImport(shell.client(), from, to, arguments.has("f"));
+        check.finish(from, to);
+        if (isSorted) {
+            create(visitor -> read(file, visitor), total, from, to);
+            return;
+        }
+        try (SortedZnodes sorted = new SortedZnodes()) {
+            show("Sorting", total);
+            read(file, (listed, next) -> sorted.add(listed));
+            sorted.sort();
+            create(visitor -> read(sorted, visitor), total, from, to);
+        }
+    }
 
+    private void create(Ordered znodes, long total, String from, String to) throws IOException, InterruptedException {
+        SubtreeImport run = new SubtreeImport(shell.client(), from, to, arguments.has("f"));
         show("Importing", total);
         try {
-            read(file, run::add);
+            znodes.forEach((listed, next) -> run.add(listed.znode(), next == null ? null : next.znode()));
             run.finish();
         } catch (RequestException e) {
             if (e.is(Failure.NO_NODE)) {
@@ -89,7 +120,7 @@ final class FileImport {
         }
         if (hasCounters) {
             show("Restoring sequence numbers", total);
-            read(file, (znode, next) -> run.raiseCounter(znode));
+            znodes.forEach((listed, next) -> run.raiseCounter(listed.znode()));
         }
         progress.hide();
         new Output(shell)
@@ -109,15 +140,22 @@ final class FileImport {
     /// @return the root path of the file's znodes
     private String read(Path file, Visitor visitor) throws IOException, InterruptedException {
         try (InputStream in = Files.newInputStream(file)) {
-            ExportReader reader = new ExportReader(in, arguments.word(0), Long.MAX_VALUE, true);
-            ExportedZnode znode = reader.next();
+            ExportReader reader = new ExportReader(in, arguments.word(0), MAX_ZNODE_BYTES);
+            ListedZnode znode = reader.next();
             while (znode != null) {
-                ExportedZnode next = reader.next();
+                ListedZnode next = reader.next();
                 visitor.visit(znode, next);
                 znode = next;
                 visited.incrementAndGet();
             }
             return reader.path();
+        }
+    }
+
+    private void read(SortedZnodes sorted, Visitor visitor) throws IOException, InterruptedException {
+        for (int i = 0; i < sorted.size(); i++) {
+            visitor.visit(sorted.get(i), i + 1 < sorted.size() ? sorted.get(i + 1) : null);
+            visited.incrementAndGet();
         }
     }
 }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -99,13 +100,42 @@ public final class ClientConfiguration {
     ///
     /// @throws CommandException naming the store or value that is invalid, or the login that fails
     public UnaryOperator<ClientSettings> sessions() {
-        Tls tls = tls();
+        UnaryOperator<ClientSettings> anonymous = sessionsWithoutLogin();
         Sasl sasl = sasl();
+        return settings -> sasl == null
+                ? anonymous.apply(settings)
+                : anonymous.apply(settings).withSasl(sasl);
+    }
+
+    /// Adds SASL to the settings of a session if the login succeeds. Otherwise the session goes
+    /// without, as in ZooKeeper's client, and the next session tries again.
+    ///
+    /// @param onFailure receives the reason
+    public UnaryOperator<ClientSettings> optionalLogin(Consumer<String> onFailure) {
+        return new UnaryOperator<>() {
+            private @Nullable Sasl sasl;
+
+            @Override
+            public ClientSettings apply(ClientSettings settings) {
+                try {
+                    sasl = sasl == null ? SaslProperties.read(properties) : sasl;
+                } catch (LoginFailure e) {
+                    onFailure.accept(reason(e));
+                }
+                return sasl == null ? settings : settings.withSasl(sasl);
+            }
+        };
+    }
+
+    /// Adds TLS and limits to the settings of sessions.
+    ///
+    /// @throws CommandException naming the store or value that is invalid
+    public UnaryOperator<ClientSettings> sessionsWithoutLogin() {
+        Tls tls = tls();
         Integer maxFrameBytes = number("jute.maxbuffer");
         Integer requestTimeoutMillis = number("zookeeper.request.timeout");
         return settings -> {
             ClientSettings applied = tls == null ? settings : settings.withTls(tls);
-            applied = sasl == null ? applied : applied.withSasl(sasl);
             applied = maxFrameBytes == null ? applied : applied.withMaxFrame(maxFrameBytes);
             return requestTimeoutMillis == null
                     ? applied
@@ -151,8 +181,14 @@ public final class ClientConfiguration {
         try {
             return SaslProperties.read(properties);
         } catch (LoginFailure e) {
-            throw unusable(String.valueOf(e.getMessage()));
+            throw unusable(reason(e) + " To connect without a SASL login, set zookeeper.sasl.client=false.");
         }
+    }
+
+    /// One line that ends with a full stop. Java's own messages may have several lines, and none.
+    private static String reason(LoginFailure failure) {
+        String reason = String.valueOf(failure.getMessage()).strip().replaceAll("\\s+", " ");
+        return reason.endsWith(".") ? reason : reason + ".";
     }
 
     /// As in ZooKeeper, 0 means that the setting is absent.

@@ -60,6 +60,7 @@ public final class ShellMain {
             throws IOException, InterruptedException {
         try {
             ShellOptions options = new ShellOptions(style, System.getenv(), arguments);
+            options.warnings().forEach(err::println);
             if (options.has(Option.HELP)) {
                 out.println(ShellOptions.usage(style));
                 out.print(Commands.summary(style));
@@ -83,7 +84,7 @@ public final class ShellMain {
         UnaryOperator<ClientSettings> secured;
         try {
             configuration = ClientConfiguration.read(options.configuration(), System.getenv());
-            secured = configuration.sessions();
+            secured = style == ShellStyle.ZOOKEEPER ? configuration.sessionsWithoutLogin() : configuration.sessions();
         } catch (CommandException e) {
             err.println(e.sentence());
             return ExitCode.UNREADABLE_CONFIGURATION;
@@ -95,6 +96,9 @@ public final class ShellMain {
             }
             if (options.wantsJson()) {
                 shell.printJson();
+            }
+            if (style == ShellStyle.ZOOKEEPER) {
+                shell.logInWith(configuration.optionalLogin(shell::onFailedLogin));
             }
             ShellMain main = new ShellMain(options, shell);
             int code = switch (style) {

@@ -69,6 +69,7 @@ final class ShellOptions {
     private final Map<String, String> environment;
     private final Map<Option, String> given = new HashMap<>();
     private final List<String> command = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
     private final int timeoutMillis;
     private final ConnectTimeout patience;
 
@@ -103,16 +104,21 @@ final class ShellOptions {
             String name = equals < 0 ? word : word.substring(0, equals);
             Option option = called(name);
             if (option == null || (!command.isEmpty() && !name.startsWith("--"))) {
-                if (command.isEmpty() && word.length() > 1 && word.startsWith("-")) {
+                if (command.isEmpty() && word.startsWith("-") && style == ShellStyle.ZOOKEEPER) {
+                    warnings.add("Warning: the unknown option " + name + " is ignored.");
+                } else if (command.isEmpty() && word.length() > 1 && word.startsWith("-")) {
                     throw unknown(name);
+                } else {
+                    command.add(word);
                 }
-                command.add(word);
             } else if (option.value.isEmpty()) {
                 given.put(option, "");
             } else if (equals >= 0) {
                 given.put(option, word.substring(equals + 1));
             } else if (next < arguments.size()) {
                 given.put(option, arguments.get(next++));
+            } else if (style == ShellStyle.ZOOKEEPER && !word.startsWith("--")) {
+                warnings.add("Warning: " + word + " is ignored, as it has no value.");
             } else {
                 throw wrong(word + " needs a value: " + option.usage());
             }
@@ -132,10 +138,7 @@ final class ShellOptions {
         return null;
     }
 
-    private CommandException unknown(String name) {
-        if (style == ShellStyle.ZOOKEEPER) {
-            return wrong("There is no option " + name);
-        }
+    private static CommandException unknown(String name) {
         List<String> names = Stream.of(Option.values())
                 .flatMap(option -> option.names().stream())
                 .toList();
@@ -186,6 +189,11 @@ final class ShellOptions {
     @Nullable
     String credentials() {
         return given.get(Option.AUTH);
+    }
+
+    /// About the options that ZooKeeper's shell ignores.
+    List<String> warnings() {
+        return warnings;
     }
 
     int timeoutMillis() {

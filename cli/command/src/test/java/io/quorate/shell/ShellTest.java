@@ -216,8 +216,15 @@ final class ShellTest extends AtApacheServer {
     }
 
     @Test
+    void anUnknownOptionIsIgnoredWithAWarning() throws Exception {
+        Outcome outcome = Outcome.at(server.address(), List.of("-nonsense", "-", "ls", "/"));
+        assertThat(outcome.exitCode()).isZero();
+        assertThat(outcome.out()).endsWith("[zookeeper]\n");
+        assertThat(outcome.err()).contains("-nonsense is ignored");
+    }
+
+    @Test
     void wrongOptionsAndConfigurationsHaveCodesOfTheirOwn() throws Exception {
-        assertThat(Outcome.of("-nonsense").exitCode()).isEqualTo(1);
         assertThat(Outcome.of("-timeout", "soon").err()).contains("soon");
         assertThat(Outcome.of("-server", "a:b", "ls", "/").exitCode()).isEqualTo(1);
         Outcome missing =

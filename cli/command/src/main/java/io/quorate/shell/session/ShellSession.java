@@ -37,6 +37,7 @@ public final class ShellSession implements AutoCloseable {
     private PrintStream out;
     private PrintStream err;
     private ConnectTimeout patience = ConnectTimeout.DEFAULT;
+    private UnaryOperator<ClientSettings> login = UnaryOperator.identity();
     private String servers = "";
     // These are read by the event thread of the client.
     private volatile @Nullable Client client;
@@ -171,6 +172,17 @@ public final class ShellSession implements AutoCloseable {
         patience = longest;
     }
 
+    /// For `zkCli.sh`, which logs in when it opens a session.
+    public void logInWith(UnaryOperator<ClientSettings> addsLogin) {
+        login = addsLogin;
+    }
+
+    /// Warns that the next session has no SASL login, and prints the event that ZooKeeper's shell prints.
+    public void onFailedLogin(String reason) {
+        err.println("Warning: connecting without a SASL login. " + reason);
+        onEvent(new WatchEvent(WatchEvent.State.AUTH_FAILED, WatchEvent.Type.NONE, null, WatchEvent.NO_ZXID));
+    }
+
     /// The connect string of the session, or of the last one.
     public String servers() {
         return servers;
@@ -239,7 +251,7 @@ public final class ShellSession implements AutoCloseable {
         if (style == ShellStyle.ZOOKEEPER) {
             disconnect();
             servers = to;
-            client = Client.open(wanted, this::onEvent);
+            client = Client.open(login.apply(wanted), this::onEvent);
             return;
         }
         boolean same = to.equals(servers);
@@ -289,7 +301,7 @@ public final class ShellSession implements AutoCloseable {
 
     /// Opens a separate session with other servers. The caller closes it.
     public Client openClient(String to) throws InterruptedException {
-        Client opened = Client.open(settingsFor(to), ignored -> {});
+        Client opened = Client.open(login.apply(settingsFor(to)), ignored -> {});
         if (style == ShellStyle.QUORATE) {
             try {
                 patience.await(opened, ConnectString.parse(to));

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Deletes old snapshots and logs: zkCleanup.sh [--config <conf-dir>] -n COUNT
+# Deletes old snapshots and logs: zkCleanup.sh [--config <conf-dir>] [[DATA_LOG_DIR] DATA_DIR] -n COUNT
 
 here=${BASH_SOURCE[0]}
 while [ -L "$here" ]; do
@@ -14,6 +14,18 @@ ZOOBINDIR=$(cd -P "$(dirname "$here")" && pwd)
 . "$ZOOBINDIR/zkEnv.sh"
 
 ZOO_LOG_FILE=${ZOO_LOG_FILE:-zookeeper-${USER:-$(id -un)}-cleanup-${HOSTNAME:-$(uname -n)}.log}
+# ZooKeeper's script splits its arguments again, so callers pass "-n 3" as one word, or an empty word.
+words=()
+for word; do
+  case $word in
+    "") ;;
+    "-n "*) words+=(-n "${word##* }") ;;
+    *" -n "*) words+=("${word% -n *}" -n "${word##* }") ;;
+    *) words+=("$word") ;;
+  esac
+done
+
 client_options
 exec "$JAVA" "${JVM_OPTIONS[@]}" "${LOGBACK[@]}" "-Dzookeeper.log.dir=$ZOO_LOG_DIR" \
-  "-Dzookeeper.log.file=$ZOO_LOG_FILE" -cp "$CLASSPATH" io.quorate.runtime.QuorateMain cleanup --config "$ZOOCFG" "$@"
+  "-Dzookeeper.log.file=$ZOO_LOG_FILE" -cp "$CLASSPATH" io.quorate.runtime.QuorateMain cleanup --config "$ZOOCFG" \
+  ${words[@]+"${words[@]}"}

@@ -52,6 +52,14 @@ public final class DataDirectoryOptions {
         return configured == null ? snapshots(command) : folder(configured, command);
     }
 
+    /// A directory of the configuration; null if the key or the file does not exist.
+    ///
+    /// @throws ParameterException if the file cannot be read
+    public @Nullable Path configured(CommandLine command, String key) {
+        Path file = config.file();
+        return file != null && Files.notExists(file) ? null : setting(command, key);
+    }
+
     private @Nullable Path setting(CommandLine command, String key) {
         Path file = config.file() != null
                 ? config.file()

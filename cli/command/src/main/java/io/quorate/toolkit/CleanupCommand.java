@@ -9,11 +9,15 @@ import io.quorate.storage.log.LogReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.text.DateFormat;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 
 /// Does what `zkCleanup.sh` does, with its output.
 @Command(
@@ -35,13 +39,20 @@ public final class CleanupCommand extends Subcommand {
             description = "How many readable snapshots to keep, 3 or more.")
     private int retain;
 
+    @Parameters(
+            arity = "0..2",
+            paramLabel = "DIR",
+            description = "The dataDir, or the dataLogDir and then the dataDir (default: those of the configuration).")
+    private List<Path> arguments = new ArrayList<>();
+
     @Override
     protected int run() throws IOException {
         if (retain < MIN_RETAINED) {
             return fail(1, "count should be greater than or equal to " + MIN_RETAINED);
         }
-        Path snapshots = place.snapshots(commandLine());
-        Path logs = place.logs(commandLine());
+        PurgedDirectories directories = directories();
+        Path snapshots = directories.snapshots();
+        Path logs = directories.logs();
         Map<Path, Long> times = modified(snapshots);
         times.putAll(modified(logs));
         Purge purge = new Purge(new RealDisk(), snapshots, logs, LogReader.TOOL_MAX_RECORD_BYTES, retain);
@@ -51,6 +62,19 @@ public final class CleanupCommand extends Subcommand {
             say("Removing file: " + time + "\t" + file);
         }
         return 0;
+    }
+
+    private PurgedDirectories directories() throws IOException {
+        boolean hasOptions = place.named().isPresent() || place.namedLog().isPresent();
+        if (arguments.isEmpty()) {
+            var directories = new PurgedDirectories(place.snapshots(commandLine()), place.logs(commandLine()));
+            return hasOptions ? directories.checked() : directories;
+        }
+        if (hasOptions) {
+            throw new ParameterException(commandLine(), "Name the directories as arguments or with options, not both.");
+        }
+        return PurgedDirectories.named(
+                arguments, place.configured(commandLine(), "dataDir"), place.configured(commandLine(), "dataLogDir"));
     }
 
     /// To be read before the files are deleted.

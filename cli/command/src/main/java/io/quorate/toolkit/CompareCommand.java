@@ -18,6 +18,7 @@ import picocli.CommandLine.ParameterException;
 /// Does what `zkSnapshotComparer.sh` does, with its options and output.
 @Command(
         name = "compare",
+        preprocessor = ZooKeeperSyntax.class,
         description = {
             "Prints where two snapshots, Quorate's or Apache's, differ in size.",
             "Level by level, it lists the znodes that only one has, and those with larger subtrees in one of them.",

@@ -26,6 +26,7 @@ import picocli.CommandLine.Parameters;
 /// Does what `zkTxnLogToolkit.sh` does, with its options and output.
 @Command(
         name = "log",
+        preprocessor = ZooKeeperSyntax.class,
         description = {
             "Prints the txns of a log file, Quorate's or Apache's, one per line.",
             "It can also copy a log file: with corrected checksums (--recover), or up to a txn (--chop)."
@@ -37,6 +38,7 @@ public final class LogCommand extends Subcommand {
     @Option(
             names = {"-d", "--dump"},
             description = "Print the txns (default).")
+    @SuppressWarnings("UnusedVariable") // it names the default
     private boolean dump;
 
     @Option(
@@ -91,7 +93,8 @@ public final class LogCommand extends Subcommand {
                         ? fail(INVALID, "--json only prints txns: omit --recover and --chop.")
                         : dumpJson(records);
             }
-            return dump || !(chop || recover) ? dump(records) : chop ? chop(records) : recover(records);
+            // As in ZooKeeper, --dump does not override the other modes.
+            return chop ? chop(records) : recover ? recover(records) : dump(records);
         } catch (MalformedException ignored) {
             OversizedRecord oversize = OversizedRecord.inLog(new RealDisk(), file, LogReader.TOOL_MAX_RECORD_BYTES);
             return fail(1, oversize == null ? "Last transaction was partial." : oversize.description() + ".");

@@ -28,6 +28,7 @@ import picocli.CommandLine.Parameters;
 /// Does what `zkSnapShotToolkit.sh` and `zkSnapshotRecursiveSummaryToolkit.sh` do, with their options and output.
 @Command(
         name = "snapshot",
+        preprocessor = ZooKeeperSyntax.OneFile.class,
         description = {
             "Prints the content of a snapshot, Quorate's or Apache's: each znode with its stat, the sessions, and the last txn.",
             "With --below it prints the number of znodes and bytes below each znode instead, with --largest the znodes"

@@ -12,10 +12,12 @@ import java.io.PrintStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
+import java.util.stream.Stream;
 import org.apache.jute.Record;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.OpCode;
@@ -41,6 +43,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Our tools must say of Apache's files what Apache's tools say of them.
 final class ToolkitsTest {
@@ -226,6 +230,69 @@ final class ToolkitsTest {
         byte[] theirs = Files.readAllBytes(directory.resolve("copy.fixed"));
         byte[] repaired = Files.readAllBytes(directory.resolve("log.1.fixed"));
         assertThat(Arrays.copyOf(theirs, repaired.length)).isEqualTo(repaired);
+    }
+
+    private String[] words(String line) {
+        return line.replace("LOG", log.toString())
+                .replace("SNAPSHOT", snapshot.toString())
+                .split(" ", 0);
+    }
+
+    private static String ofScript(Object command, String... arguments) {
+        return CommandRun.of(
+                        command,
+                        Stream.concat(Stream.of("--zookeeper-syntax"), Stream.of(arguments))
+                                .toArray())
+                .succeeded();
+    }
+
+    /// Deletes the copies that a tool has written, and returns their names.
+    private List<String> takeCopies() throws IOException {
+        List<String> names = new ArrayList<>();
+        for (String name : List.of("log.1.fixed", "log.1.chopped3", "log.1.chopped4")) {
+            if (Files.deleteIfExists(directory.resolve(name))) {
+                names.add(name);
+            }
+        }
+        return names;
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "-dump LOG",
+                "-v -v LOG",
+                "LOG SNAPSHOT",
+                "-c LOG",
+                "-z 3 LOG",
+                "-d -r -y LOG",
+                "--rec -yes --ver LOG",
+                "-rvy -- LOG",
+                "-d -chop -zxid 3 LOG",
+                "LOG -cz 0x3",
+                "-ch -z=3 -z4 LOG",
+                "--chop --zx=3 LOG"
+            })
+    void theLogToolkitTakesApachesArguments(String line) throws Exception {
+        String expected = apache(() -> TxnLogToolkit.main(words(line)));
+        List<String> copies = takeCopies();
+
+        String actual = ofScript(new LogCommand(), words(line));
+
+        assertThat(takeCopies()).isEqualTo(copies);
+        assertThat(actual.contains("EOF reached after 10")).isEqualTo(expected.contains("EOF reached after 10"));
+    }
+
+    @Test
+    void theSnapshotToolkitsTakeApachesArguments() throws Exception {
+        for (String line : List.of(
+                "-left SNAPSHOT -right=SNAPSHOT -bytes -1 -nodes 2",
+                "--le SNAPSHOT --ri SNAPSHOT -b1 -b 7 -n=2 more")) {
+            assertThat("Successfully parsed options!\n" + withoutTimes(ofScript(new CompareCommand(), words(line))))
+                    .isEqualTo(withoutTimes(apache(() -> SnapshotComparer.main(words(line)))));
+        }
+        assertThat(blocks(ofScript(new SnapshotCommand(), words("-d -d SNAPSHOT")), "----\n"))
+                .isEqualTo(blocks(apache(() -> SnapshotFormatter.main(words("-d -d SNAPSHOT"))), "----\n"));
     }
 
     @Test

@@ -10,7 +10,7 @@ public final class SnapshotComparer {
 
     public static void main(String[] arguments) {
         JavaVersion.require();
-        QuorateMain.main(
-                Stream.concat(Stream.of("compare"), Stream.of(arguments)).toArray(String[]::new));
+        QuorateMain.main(Stream.concat(Stream.of("compare", "--zookeeper-syntax"), Stream.of(arguments))
+                .toArray(String[]::new));
     }
 }

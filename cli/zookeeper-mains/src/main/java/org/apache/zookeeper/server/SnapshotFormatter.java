@@ -10,7 +10,7 @@ public final class SnapshotFormatter {
 
     public static void main(String[] arguments) {
         JavaVersion.require();
-        QuorateMain.main(
-                Stream.concat(Stream.of("snapshot"), Stream.of(arguments)).toArray(String[]::new));
+        QuorateMain.main(Stream.concat(Stream.of("snapshot", "--zookeeper-syntax"), Stream.of(arguments))
+                .toArray(String[]::new));
     }
 }

@@ -23,6 +23,7 @@ final class ReleasedCommandTest extends OnTestbed {
     /// Wrong results of all releases up to 0.5.0, and the right ones.
     private static final Map<String, String> CORRECTED = Map.of(
             "quorate backup other --config zoo.cfg => 1", "quorate backup other --config zoo.cfg => 0",
+            "zkCleanup.sh restored -n 3 => 2", "zkCleanup.sh restored -n 3 => 0",
             "quorate top -n 1 --server 127.0.0.1:$FREE => 0", "quorate top -n 1 --server 127.0.0.1:$FREE => 1");
 
     private ReleasedServer start() throws IOException {

@@ -39,11 +39,11 @@ final class FoldersTest extends OnTestbed {
               sleep 0.1
             done
             scripts/zkCli.sh -server "127.0.0.1:$((PORTS + 2))" create /here yes 2>&1
-            scripts/zkCleanup.sh -n 3
+            scripts/zkCleanup.sh "$place/data" "-n 3"
             scripts/zkServer.sh stop
             scripts/zkServer.sh version
-            scripts/zkSnapShotToolkit.sh "$place"/data/version-2/snapshot.0
-            scripts/zkTxnLogToolkit.sh "$place"/log/version-2/log.*
+            scripts/zkSnapShotToolkit.sh --config "$ZOOCFGDIR" "$place"/data/version-2/snapshot.0
+            scripts/zkTxnLogToolkit.sh --config "$ZOOCFGDIR" -dump "$place"/log/version-2/log.*
             ls "$place" "$place/logs"
             """;
 

@@ -10,6 +10,7 @@ public final class TxnLogToolkit {
 
     public static void main(String[] arguments) {
         JavaVersion.require();
-        QuorateMain.main(Stream.concat(Stream.of("log"), Stream.of(arguments)).toArray(String[]::new));
+        QuorateMain.main(Stream.concat(Stream.of("log", "--zookeeper-syntax"), Stream.of(arguments))
+                .toArray(String[]::new));
     }
 }

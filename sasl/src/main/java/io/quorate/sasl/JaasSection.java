@@ -92,8 +92,17 @@ record JaasSection(String name, List<AppConfigurationEntry> modules) {
             return subject;
         } catch (LoginException | SecurityException e) {
             throw new LoginFailure(
-                    "The login of section " + name + " of the JAAS configuration failed: " + e.getMessage(), e);
+                    "The login of section " + name + " of the JAAS configuration failed: " + reason(e), e);
         }
+    }
+
+    /// Without a ticket or a key, Java's module wants to ask for a password, and reports only that it cannot.
+    private String reason(Exception failure) {
+        String message = String.valueOf(failure.getMessage());
+        return hasKerberosModule() && (message.contains("No CallbackHandler") || message.contains("Unable to obtain"))
+                ? "there is no Kerberos ticket or key; run kinit, or check keyTab and principal (" + message.strip()
+                        + ")"
+                : message;
     }
 
     /// The modules to run. A password module always succeeds, so none runs after a `sufficient` one.

@@ -190,6 +190,8 @@ final class EditedImportTest {
         String child = YAML + "- path: /a/b\n  ";
         return Stream.of(
                 argumentSet("an empty file", "", "line 1: expected an object"),
+                argumentSet("a comment in JSON", "// ours\n" + JSON, "line 1: invalid JSON: .*comment"),
+                argumentSet("a no-break space", "path:\u00a0/a\nznodes:\u00a0[]", "line 1: .*no-break space"),
                 argumentSet("two documents", YAML + "---\n" + YAML, "line 5: .*one document"),
                 argumentSet("two objects", JSON + "{\"path\": \"/a/b\"}]}\n{}", "line 5: .*one document"),
                 argumentSet("text after the end", JSON + "{\"path\": \"/a/b\"}]}\nExported 2", "line 5: "),

@@ -39,8 +39,8 @@ final class FailedLoginTest extends AtApacheServer {
 
     @ParameterizedTest
     @CsvSource({
-        KERBEROS + "useTicketCache=true ticketCache=NONE; };, Client, The login of section Client",
-        KERBEROS + "useKeyTab=true keyTab=NONE principal=\"a@B.TEST\"; };, Client, The login of section Client",
+        KERBEROS + "useTicketCache=true ticketCache=NONE; };, Client, no Kerberos ticket or key",
+        KERBEROS + "useKeyTab=true keyTab=NONE principal=\"a@B.TEST\"; };, Client, check keyTab",
         KERBEROS + "; };, Other, There is no section Other",
         "Client { com.example.Missing required; };, Client, com.example.Missing",
         "Client {, Client, cannot be read",

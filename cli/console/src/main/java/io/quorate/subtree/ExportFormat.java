@@ -22,14 +22,14 @@ public enum ExportFormat {
         return lower.endsWith(".yaml") || lower.endsWith(".yml") ? YAML : JSON;
     }
 
-    /// JSON if it begins with a brace. The stream stays at its beginning.
+    /// JSON if it begins with a brace, or with a comment that its parser will name. The stream stays at its beginning.
     static ExportFormat ofContent(BufferedInputStream file) throws IOException {
         file.mark(LOOK_AHEAD_BYTES);
         byte[] beginning = file.readNBytes(LOOK_AHEAD_BYTES);
         file.reset();
         for (byte one : beginning) {
             if (IGNORED.indexOf(one & 0xff) < 0) {
-                return one == '{' ? JSON : YAML;
+                return one == '{' || one == '/' ? JSON : YAML;
             }
         }
         return JSON;

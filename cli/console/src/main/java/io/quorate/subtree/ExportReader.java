@@ -49,6 +49,8 @@ public final class ExportReader {
         in.beginZnode();
         if (!inList) {
             Token first = in.nextToken();
+            // Text that is copied from a web page has them.
+            expect(first.text().indexOf('\u00a0') < 0, first, "a plain space, not a no-break space (U+00A0)");
             expect(first.kind() == Kind.OBJECT, first, "an object with path and znodes");
             inList = true;
             if (!readFields()) {

@@ -66,10 +66,10 @@ public final class ImportCheck {
     }
 
     private void include(ListedZnode listed) throws InvalidFileException, InterruptedException {
-        long bytes = listed.znode().data().length + bytesOf(listed.path());
+        long bytes = (long) listed.znode().data().length + bytesOf(listed.path());
         for (Acl entry : listed.znode().acl()) {
             Identity identity = entry.identity();
-            long entryBytes = ENTRY_BYTES + bytesOf(identity.scheme()) + bytesOf(identity.id());
+            long entryBytes = (long) ENTRY_BYTES + bytesOf(identity.scheme()) + bytesOf(identity.id());
             bytes += entryBytes;
             if (!identity.equals(Identity.ANYONE) && !unchecked.containsKey(identity)) {
                 if (uncheckedBytes + entryBytes > SMALL_BYTES) {
@@ -133,7 +133,7 @@ public final class ImportCheck {
                     Math.max(0, dataBytes + bytesOf(path) - bytesOf(nowhere)),
                     listed.znode().acl());
         } catch (RequestException e) {
-            if (!e.is(Failure.CONNECTION_LOSS) && !e.is(Failure.BAD_ARGUMENTS)) {
+            if (!e.is(Failure.CONNECTION_LOSS)) {
                 throw e;
             }
             throw new InvalidFileException(
@@ -144,8 +144,14 @@ public final class ImportCheck {
     }
 
     private void tryCreate(int dataBytes, List<Acl> acl) throws InterruptedException {
-        var unused = Calls.awaitUnless(
-                Failure.NO_NODE, new ExportedZnode(nowhere, new byte[dataBytes], acl, -1).create(client));
+        try {
+            var unused = Client.await(new ExportedZnode(nowhere, new byte[dataBytes], acl, -1).create(client));
+        } catch (RequestException e) {
+            // The second comes from a server at its memory limit, and is no fault of the file.
+            if (!e.is(Failure.NO_NODE) && !e.is(Failure.BAD_ARGUMENTS)) {
+                throw e;
+            }
+        }
     }
 
     private static int bytesOf(String text) {

@@ -80,11 +80,13 @@ final class ZnodeFields {
 
     private static String text(FileValue value, String what) throws InvalidFileException {
         value.expect(value.kind() == Kind.TEXT || value.kind() == Kind.MERGE, what);
-        // An escape can produce it. UTF-8 cannot encode it, and Java would store a question mark.
-        value.expect(
-                value.text().codePoints().noneMatch(c -> Character.getType(c) == Character.SURROGATE),
-                "whole characters, not half of a surrogate pair");
-        return value.text();
+        String text = value.text();
+        for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
+            // An escape can produce it. UTF-8 cannot encode it, and Java would store a question mark.
+            boolean isHalf = Character.isSurrogate(text.charAt(i)) && Character.isBmpCodePoint(text.codePointAt(i));
+            value.expect(!isHalf, "whole characters, not half of a surrogate pair");
+        }
+        return text;
     }
 
     private static byte[] decoded(FileValue value) throws InvalidFileException {

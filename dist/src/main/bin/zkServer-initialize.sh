@@ -30,6 +30,8 @@ while [ $# -gt 0 ]; do
     --myid=*) myid=${1#*=} ;;
     --myid) myid=${2:-} && shift ;;
     --force) force=yes ;;
+    # An unset variable in quotes.
+    "") ;;
     -h | --help)
       usage
       exit 0

@@ -291,6 +291,7 @@ case $verb in
     start
     ;;
   status) status ;;
+  print-classpath) echo "CLASSPATH=$CLASSPATH" ;;
   reload)
     client_options
     exec "$JAVA" "${JVM_OPTIONS[@]}" -cp "$CLASSPATH" io.quorate.runtime.QuorateMain reload --config "$ZOOCFG"

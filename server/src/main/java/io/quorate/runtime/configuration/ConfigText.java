@@ -88,14 +88,16 @@ public record ConfigText(
         SortedMap<String, String> entries = new TreeMap<>();
         List<String> warnings = new ArrayList<>();
         read.entries.forEach((key, value) -> {
-            String effectiveValue = KnownKeys.stripsComments(key) ? TextDecoder.stripQuotesAndComment(value) : value;
+            // The locator of a directory has its own warnings.
+            String effectiveValue =
+                    ValueSyntax.read(key, value, DIRECTORIES.contains(key) ? ignored -> {} : warnings::add);
             if (KnownKeys.is(Key.Trait.VERBATIM, key)) {
                 effectiveValue = verbatim.entries.getOrDefault(key, "");
-            }
-            if (!effectiveValue.equals(value) && !DIRECTORIES.contains(key)) {
-                warnings.add(
-                        key + "=" + value + " is read as " + (effectiveValue.isEmpty() ? "nothing" : effectiveValue)
-                                + ": write comments on lines of their own, and values without quotes.");
+                if (!effectiveValue.equals(value)) {
+                    warnings.add(key + "=" + value + " is read as "
+                            + (effectiveValue.isEmpty() ? "nothing" : effectiveValue)
+                            + ", as in ZooKeeper: remove the invisible characters from its line.");
+                }
             }
             entries.put(key, effectiveValue);
         });

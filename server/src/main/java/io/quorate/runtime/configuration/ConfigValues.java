@@ -66,16 +66,23 @@ final class ConfigValues {
         if (declared.is(Trait.FILE_ONLY)) {
             return value;
         }
-        if (value == null) {
-            value = prefixed.get(key);
+        if (value != null) {
+            // A program that embeds the server passes entries that no parser has trimmed.
+            return value.isBlank() ? null : value.trim();
         }
+        value = prefixed.get(key);
         if (value == null) {
-            value = system.getProperty(KnownKeys.PREFIX + key);
+            value = property(KnownKeys.PREFIX + key);
         }
         if (value == null && declared.is(Trait.NO_PREFIX)) {
-            value = system.getProperty(key);
+            value = property(key);
         }
-        return value == null || value.isBlank() ? null : value.trim();
+        return value == null || value.isBlank() ? null : value;
+    }
+
+    private @Nullable String property(String name) {
+        String written = system.getProperty(name);
+        return written == null ? null : ValueSyntax.read(name, written, this::warn);
     }
 
     /// Returns the value or the default; empty if there is neither.
@@ -108,8 +115,7 @@ final class ConfigValues {
         SortedMap<String, String> found = new TreeMap<>();
         for (String name : system.stringPropertyNames()) {
             if (name.startsWith(KnownKeys.PREFIX + prefix)) {
-                found.put(
-                        KnownKeys.withoutPrefix(name), system.getProperty(name).trim());
+                found.put(KnownKeys.withoutPrefix(name), ValueSyntax.read(name, system.getProperty(name), this::warn));
             }
         }
         found.putAll(file);
@@ -226,8 +232,9 @@ final class ConfigValues {
     /// Parses a decimal or hexadecimal number. Returns null if it is malformed or out of range.
     static @Nullable Long inRange(String value, long atLeast, long atMost) {
         try {
-            long number =
-                    value.startsWith("0x") ? Long.parseLong(value.substring(2), HEXADECIMAL) : Long.parseLong(value);
+            long number = value.regionMatches(true, 0, "0x", 0, 2)
+                    ? Long.parseLong(value.substring(2), HEXADECIMAL)
+                    : Long.parseLong(value);
             return number >= atLeast && number <= atMost ? number : null;
         } catch (NumberFormatException e) {
             return null;

@@ -54,11 +54,16 @@ record Key(
         FILE_ONLY,
         /// An invalid number or flag is an error, so a typo cannot switch a guard off. Not for keys of ZooKeeper.
         STRICT,
-        /// The value may contain `#` or quotes, and servers write such values themselves.
+        /// The value may contain `#`, so it has no comment.
         FILE_NAME,
-        /// Can disable ACLs or lose acknowledged writes. So the value is used exactly as ZooKeeper reads
-        /// it, including comments and quotes.
+        /// Quotes and comments stay in the value, as in ZooKeeper. For secrets, for keys that give rights to
+        /// clients, and for keys that decide how data is read or written.
+        LITERAL,
+        /// Can disable ACLs or lose acknowledged writes. So the value is literal, and also keeps the invisible
+        /// characters that ZooKeeper sees.
         VERBATIM,
+        /// A list in which each word may have quotes; see {@link Whitelist}.
+        WORDS,
         /// Its system property has no prefix `zookeeper.`.
         NO_PREFIX,
         /// Takes effect with `quorate reload`.
@@ -80,6 +85,9 @@ record Key(
         }
         if (traits.contains(Trait.WATCHED)) {
             traits.add(Trait.RELOADABLE);
+        }
+        if (traits.contains(Trait.VERBATIM)) {
+            traits.add(Trait.LITERAL);
         }
         if (!traits.contains(Trait.WITHOUT_EFFECT)
                 && !traits.contains(Trait.NOT_YET_SUPPORTED)

@@ -25,7 +25,9 @@ final class KnownKeys {
     static final List<Key> DECLARATIONS = declarations();
 
     private static final Map<String, Key> KEYS = new LinkedHashMap<>();
-    private static final List<String> FAMILY_PREFIXES = new ArrayList<>();
+
+    /// By their prefix.
+    private static final Map<String, Key> FAMILIES = new LinkedHashMap<>();
 
     static {
         List<String> stores = new ArrayList<>();
@@ -38,7 +40,7 @@ final class KnownKeys {
             } else if (key.type() != Key.Type.FAMILY) {
                 KEYS.put(name, key);
             } else if (!ConfigLines.isMembership(name)) {
-                FAMILY_PREFIXES.add(name.substring(0, name.lastIndexOf('.') + 1));
+                FAMILIES.put(name.substring(0, name.lastIndexOf('.') + 1), key);
             }
             if (name.endsWith(".location")) {
                 stores.add(name.substring(0, name.lastIndexOf('.')));
@@ -94,10 +96,15 @@ final class KnownKeys {
         return is(Trait.SETTING, key) || ConfigLines.isMembership(key);
     }
 
-    /// Whether comments and quotes are stripped from the key's value. With them, ZooKeeper would fail to start
-    /// or use an unintended directory.
-    static boolean stripsComments(String key) {
-        return isSetting(key) && !is(Trait.FILE_NAME, key);
+    /// Returns the declaration of a key or of its family; null for an unknown key, and for a line of the membership.
+    static @Nullable Key find(String name) {
+        Key key = KEYS.get(name);
+        for (String prefix : FAMILIES.keySet()) {
+            if (key == null && name.startsWith(prefix)) {
+                key = FAMILIES.get(prefix);
+            }
+        }
+        return key;
     }
 
     static boolean isNotYetSupported(String key) {
@@ -107,7 +114,7 @@ final class KnownKeys {
     static boolean isSupported(String key) {
         return is(Trait.IMPLEMENTED, key)
                 || is(Trait.WITHOUT_EFFECT, key)
-                || FAMILY_PREFIXES.stream().anyMatch(key::startsWith)
+                || FAMILIES.keySet().stream().anyMatch(key::startsWith)
                 || ConfigLines.isMembership(key);
     }
 

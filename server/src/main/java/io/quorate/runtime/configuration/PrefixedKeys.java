@@ -163,7 +163,7 @@ record PrefixedKeys(Map<String, String> file, Properties system) {
     private @Nullable String unprefixed(String key) {
         String value = file.getOrDefault(key, "");
         if (value.isEmpty()) {
-            value = system.getProperty(KnownKeys.PREFIX + key, "").trim();
+            value = ValueSyntax.read(key, system.getProperty(KnownKeys.PREFIX + key, ""), ignored -> {});
         }
         return value.isEmpty() ? null : value;
     }

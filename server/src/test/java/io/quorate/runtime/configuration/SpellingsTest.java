@@ -163,7 +163,13 @@ final class SpellingsTest {
             snapCount=0                                  | 2         | 2            | -
             snapCount=-1                                 | 2         | 2            | -
             snapCount=50,000                             | 100000    | 100000       | snapCount=50,000 cannot be used: expected a number of txns. Using 100000
-            snapCount=50000 # as before                  | 100000    | 100000       | and comments on lines of their own. Using 100000
+            snapCount=50000 # as before                  | 50000     | 100000       | is read as 50000: write comments on lines of their own
+            snapCount="7"                                | 7         | 100000       | is read as 7
+            snapCount=0X10                               | 16        | 16           | -
+            skipACL="yes"                                | false     | false        | Using no
+            digest.enabled="true"                        | false     | false        | Using false, as ZooKeeper does
+            enforceQuota="true"                          | true      | false        | is read as true
+            admin.enableServer="false"                   | false     | starts       | is read as false
             snapCount=3000000000                         | 100000    | 100000       | Using 100000
             zookeeper.snapCount=7                        | 100000    | 100000       | remove the prefix and write snapCount
             snapSizeLimitInKb=4000000000                 | 2199023254528 | 4096000000000 | -

@@ -1,0 +1,48 @@
+package io.quorate.runtime.configuration;
+
+import io.quorate.admin.Secrets;
+import io.quorate.runtime.configuration.Key.Trait;
+import java.util.function.Consumer;
+
+/// The one rule for blanks, quotes and comments, in a file and in system properties: they are removed from a value,
+/// unless a {@link Trait} of its key keeps them. `docs/configuration.md` lists those keys.
+///
+/// ZooKeeper removes only the blanks, and only in the file. With quotes or a comment, it does not start, or silently
+/// does something else than the line says.
+final class ValueSyntax {
+    private ValueSyntax() {}
+
+    /// @param name the key as it is written, with or without the prefix `zookeeper.`
+    /// @param written the value, with any blanks
+    /// @param warnings is told if the value has quotes or a comment
+    static String read(String name, String written, Consumer<String> warnings) {
+        String value = written.trim();
+        Key key = KnownKeys.find(KnownKeys.withoutPrefix(name));
+        // The value of any other key is not used, and may be a password.
+        boolean isUsed = KnownKeys.isSetting(name) || (key != null && key.type() != Key.Type.ANY);
+        if (!isUsed || (key != null && key.is(Trait.WORDS))) {
+            return value;
+        }
+        String bare = TextDecoder.stripQuotesAndComment(value);
+        boolean isQuoted = !value.startsWith(bare) || (bare.isEmpty() && !value.startsWith("#") && !value.isEmpty());
+        if (key != null && key.is(Trait.LITERAL)) {
+            // Other types have a warning for invalid values.
+            boolean isText = key.type() == Key.Type.TEXT || key.type() == Key.Type.FAMILY;
+            if (isText && isQuoted) {
+                warnings.accept("The quotes of " + name + " are part of its value, as in ZooKeeper: remove them,"
+                        + " unless that is intended.");
+            }
+            return isText || key.is(Trait.VERBATIM) ? written : value;
+        }
+        if (bare.equals(value) || (key != null && key.is(Trait.FILE_NAME) && !isQuoted)) {
+            return value;
+        }
+        warnings.accept(name + "=" + shown(value) + " is read as " + (bare.isEmpty() ? "nothing" : shown(bare))
+                + ": write comments on lines of their own, and values without quotes.");
+        return bare;
+    }
+
+    private static String shown(String value) {
+        return value.contains("://") ? Secrets.redactUrl(value) : value;
+    }
+}

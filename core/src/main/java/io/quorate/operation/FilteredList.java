@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class FilteredList {
     private static final int ALL = 0;
     private static final int PERSISTENT = 1;
-    private static final int EPHEMERAL = 2;
+    static final int EPHEMERAL = 2;
 
     private FilteredList() {}
 

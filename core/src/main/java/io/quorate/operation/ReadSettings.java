@@ -1,5 +1,8 @@
 package io.quorate.operation;
 
+import io.quorate.protocol.client.Request;
+import org.jspecify.annotations.Nullable;
+
 /// The limits for reads that return many values: multiRead and ClickHouse Keeper's lists. A read that exceeds
 /// them fails with BAD_ARGUMENTS, as in ZooKeeper since 3.9.7.
 ///
@@ -13,6 +16,19 @@ public record ReadSettings(int multiReadOps, long answerBytes, int requestBytes,
     /// No limits except the default request size.
     public static final ReadSettings DEFAULT =
             new ReadSettings(0, Long.MAX_VALUE, USUAL_REQUEST_BYTES, ResponseMemory.ENOUGH);
+
+    /// Names the limit for which `request` has failed with BAD_ARGUMENTS; null if it has failed for another reason.
+    public @Nullable String exceededBy(Request request) {
+        if (request instanceof Request.Multi multi
+                && !allowsOps(multi.operations().size())) {
+            return "it has %d reads, but multiRead.maxOps is %d"
+                    .formatted(multi.operations().size(), multiReadOps);
+        }
+        boolean isLimited = request instanceof Request.Multi
+                || request instanceof Request.ListRecursive
+                || (request instanceof Request.FilteredList list && list.filter() <= FilteredList.EPHEMERAL);
+        return isLimited ? "its reply is too large: multiRead.maxResponseBytes is " + answerBytes : null;
+    }
 
     boolean allowsOps(int count) {
         return multiReadOps <= 0 || count <= multiReadOps;

@@ -34,8 +34,10 @@ public final class JuteExtent {
             return -1;
         }
         if (length < -1 || length > maxBufferBytes) {
-            throw new MalformedException(field + " at byte " + (position - start) + " declares " + length
-                    + " bytes; expected -1 to " + maxBufferBytes);
+            throw new MalformedException(
+                    field + " at byte " + (position - start) + " declares " + length + " bytes; expected -1 to "
+                            + maxBufferBytes,
+                    length > 0);
         }
         position += Integer.BYTES + Math.max(length, 0);
         return Math.max(length, 0);
@@ -51,8 +53,10 @@ public final class JuteExtent {
             return 0;
         }
         if (count < -1 || count > maxBufferBytes / minBytesPerElement) {
-            throw new MalformedException(field + " at byte " + (position - start) + " declares " + count
-                    + " elements; expected -1 to " + maxBufferBytes / minBytesPerElement);
+            throw new MalformedException(
+                    field + " at byte " + (position - start) + " declares " + count + " elements; expected -1 to "
+                            + maxBufferBytes / minBytesPerElement,
+                    count > 0);
         }
         position += Integer.BYTES;
         return Math.max(count, 0);

@@ -171,6 +171,9 @@ public sealed interface Event {
     /// An operator has reloaded the configuration. {@link Settings#reloaded} says which settings are taken.
     record SettingsReloaded(Settings settings) implements ForEveryRole {}
 
+    /// An operator has changed the bounds for the timeouts of new sessions, and no other setting.
+    record SessionTimeoutsChanged(int minMillis, int maxMillis) implements ForEveryRole {}
+
     /// An operator asks to replace the ensemble's state with `tree`. The result is {@link Effect.Restored}.
     record RestoreRequested(Tree tree) implements ForEveryRole {}
 }

@@ -52,6 +52,31 @@ public record Settings(
         return !standalone && (failover.holdsClients() || failover.detectsSilence()) ? Math.max(1, tickMillis / 2) : 0;
     }
 
+    public Settings withSessionTimeouts(int minMillis, int maxMillis) {
+        return new Settings(
+                self,
+                standalone,
+                tickMillis,
+                initLimitTicks,
+                syncLimitTicks,
+                peers,
+                minMillis,
+                maxMillis,
+                snapshots,
+                recentTxns,
+                txnCacheBytes,
+                maxBacklogBytes,
+                txns,
+                service,
+                auth,
+                writes,
+                cleaner,
+                membership,
+                failover,
+                guards,
+                seed);
+    }
+
     /// These settings, with those of `next` that can change while the server runs.
     public Settings reloaded(Settings next) {
         ReadSettings reads = service.reads();

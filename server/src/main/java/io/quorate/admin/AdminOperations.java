@@ -1,15 +1,38 @@
 package io.quorate.admin;
 
 import io.quorate.model.SessionId;
+import io.quorate.replica.LinkId;
 import java.net.InetSocketAddress;
 
-/// What an operator can reset or close on a running server. A server without such a part does nothing.
+/// What an operator can reset, set or close on a running server. A server without such a part does nothing.
 public interface AdminOperations {
 
     AdminOperations NONE = new AdminOperations() {};
 
     /// Resets the server-wide counters and latencies.
     default void resetTotals() {}
+
+    /// Resets the minimum, average and maximum of the request latency, but no counter or histogram.
+    default void resetLatency() {}
+
+    default void resetMaxLatency() {}
+
+    default void resetPackets() {}
+
+    default void resetAuthFailures() {}
+
+    default void resetHandshakesWithoutCertificate() {}
+
+    default void resetProposalSizes() {}
+
+    /// Changes a limit until the next reload or restart.
+    ///
+    /// @param key as in zoo.cfg
+    /// @throws IllegalArgumentException if the value is invalid
+    default void set(String key, Number value) {}
+
+    /// Closes the connection of a follower or observer, which then connects again.
+    default void terminateLink(LinkId link) {}
 
     /// Resets the counters and latencies of each connection.
     default void resetConnections() {}

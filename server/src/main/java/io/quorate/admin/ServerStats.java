@@ -10,11 +10,13 @@ import io.quorate.metrics.MergedPathStats;
 import io.quorate.metrics.Sizes;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
+import io.quorate.replica.Replication;
 import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Status;
 import io.quorate.replica.fairness.ClientRule;
 import io.quorate.transport.clients.statistics.Connections;
 import io.quorate.transport.quorum.LearnerConnection;
+import io.quorate.transport.quorum.PeerSocket;
 import io.quorate.tree.Quota;
 import io.quorate.zab.quorum.Member;
 import java.nio.file.Path;
@@ -22,12 +24,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// The view of a server that the admin interfaces use. Thread-safe. Only {@link #sessionsAndWatches},
-/// {@link #ephemeralsOf} and {@link #isResponsive} may wait for the replica thread.
+/// {@link #replication}, {@link #ephemeralsOf} and {@link #isResponsive} may wait for the replica thread.
 ///
 /// The defaults describe a server without disk, metrics and JMX, such as that of the test kit.
 public interface ServerStats {
@@ -180,6 +184,33 @@ public interface ServerStats {
     /// Returns the latencies of this server's current and former learners.
     default LearnerTimes learnerTimes() {
         return new LearnerTimes();
+    }
+
+    /// Returns the value in effect of a key that JMX shows, with the type of its attribute.
+    default Object setting(String key) {
+        throw new IllegalStateException("this server does not report " + key);
+    }
+
+    /// Returns when the server took its current role, in Unix time.
+    default long roleStartMillis() {
+        return System.currentTimeMillis() - uptimeMillis();
+    }
+
+    /// Waits for the replica thread.
+    ///
+    /// @throws IllegalStateException if that thread does not answer
+    default Replication replication() {
+        return new Replication(status().zxid(), 0, Set.of());
+    }
+
+    /// Returns the connections of the followers and observers that have told this server their id.
+    default List<PeerSocket> learnerSockets() {
+        return List.of();
+    }
+
+    /// Returns the connection to the leader or the observer master.
+    default Optional<PeerSocket> leaderSocket() {
+        return Optional.empty();
     }
 
     /// The settings `conf` shows.

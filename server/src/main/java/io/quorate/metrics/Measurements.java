@@ -46,6 +46,15 @@ public final class Measurements {
         return of(counters, metric).get();
     }
 
+    public void resetCount(Metric metric) {
+        of(counters, metric).set(0);
+    }
+
+    /// Returns the last size, or the last duration in microseconds; -1 before the first.
+    public long lastOf(Metric metric) {
+        return of(histograms, metric).last();
+    }
+
     public Distribution distributionOf(Metric metric) {
         return of(histograms, metric).snapshot();
     }

@@ -10,6 +10,7 @@ public final class SharedHistogram {
     private static final long MAX_VALUE = 3_600_000_000L;
 
     private final AtomicLong sum = new AtomicLong();
+    private final AtomicLong last = new AtomicLong(-1);
     private volatile @Nullable AtomicHistogram histogram;
 
     public void add(long value) {
@@ -17,6 +18,12 @@ public final class SharedHistogram {
         AtomicHistogram values = histogram;
         (values == null ? allocate() : values).recordValue(counted);
         sum.addAndGet(counted);
+        last.setRelease(counted);
+    }
+
+    /// The value that was recorded last, even before a reset; -1 if there is none.
+    public long last() {
+        return last.get();
     }
 
     private synchronized AtomicHistogram allocate() {

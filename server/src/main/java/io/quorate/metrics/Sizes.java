@@ -4,10 +4,6 @@ package io.quorate.metrics;
 public record Sizes(long last, long min, long max) {
     public static final Sizes NONE = new Sizes(-1, -1, -1);
 
-    public Sizes and(long size) {
-        return last < 0 ? new Sizes(size, size, size) : new Sizes(size, Math.min(min, size), Math.max(max, size));
-    }
-
     public Sizes merge(Sizes others) {
         if (last < 0 || others.last < 0) {
             return last < 0 ? others : this;

@@ -127,7 +127,7 @@ public final class PacketReader {
         int size = PeerCodec.sizeOfPacket(bytes, offset, length, maxBufferBytes);
         long max = (long) maxBufferBytes + MAX_OVERHEAD_BYTES;
         if ((size < 0 ? length : size) > max) {
-            throw new MalformedException("packet of more than " + max + " bytes, which is the limit");
+            throw new MalformedException("packet of more than " + max + " bytes, which is the limit", true);
         }
         if (size < 0 || size > length) {
             return null;

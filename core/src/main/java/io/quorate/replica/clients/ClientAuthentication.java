@@ -16,6 +16,7 @@ import io.quorate.replica.SaslOutcome;
 import io.quorate.replica.Settings;
 import io.quorate.replica.state.Outbox;
 import java.util.List;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Authenticates clients by auth packets or SASL. Both take effect immediately, even before earlier requests have
@@ -45,7 +46,11 @@ final class ClientAuthentication {
             return true;
         }
         clients.send(client, ServerMessage.Reply.failed(xid, Zxid.ZERO, ErrorCode.SESSION_CLOSED_REQUIRE_AUTH));
-        clients.closeConnection(client, DisconnectReason.AUTH_MISSING);
+        clients.refuse(
+                client,
+                DisconnectReason.AUTH_MISSING,
+                "it must log in with one of %s (see enforce.auth.schemes, sessionRequireClientSASLAuth and hardened)"
+                        .formatted(new TreeSet<>(settings.auth().required())));
         return false;
     }
 

@@ -25,6 +25,7 @@ import io.quorate.replica.context.ServerContext;
 import io.quorate.replica.state.DiskWatchdog;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
+import io.quorate.replica.state.Outbox;
 import io.quorate.replica.state.ReplicaClock;
 import io.quorate.session.LocalSessions;
 import io.quorate.tree.Applied;
@@ -41,6 +42,7 @@ final class Replies {
     private final Settings settings;
     private final History history;
     private final ReplicaClock clock;
+    private final Outbox outbox;
     private final DiskWatchdog disk;
     private final Membership membership;
     private final LocalSessions localSessions;
@@ -70,6 +72,7 @@ final class Replies {
         settings = context.settings();
         history = context.history();
         clock = context.clock();
+        outbox = context.outbox();
         disk = context.disk();
         membership = context.membership();
         localSessions = context.localSessions();
@@ -146,9 +149,20 @@ final class Replies {
             for (ServerMessage.Notification notification : outcome.missedEvents()) {
                 clients.send(client, notification);
             }
+            if (outcome.error() == ErrorCode.BAD_ARGUMENTS) {
+                warnOfLimit(client, request);
+            }
             throttle.onResponse(outcome.response());
             audit.onReply(client, request, outcome.error(), null);
             clients.send(client, new ServerMessage.Reply(xid, zxid(), outcome.error(), outcome.response()));
+        }
+    }
+
+    private void warnOfLimit(Client client, Request request) {
+        String limit = reads.get().exceededBy(request);
+        if (limit != null) {
+            outbox.warn("Rejected %s of session %s at %s: %s. Read less in one request, or raise that key"
+                    .formatted(request.op(), client.session(), client.address(), limit));
         }
     }
 

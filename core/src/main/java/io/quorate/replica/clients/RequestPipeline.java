@@ -208,6 +208,10 @@ public final class RequestPipeline {
         }
     }
 
+    public int pendingRevalidations() {
+        return handshakes.pendingRevalidations();
+    }
+
     /// Handles the leader's decision on whether a session may be resumed on this server.
     public void onRevalidated(SessionId session, boolean valid) {
         handshakes.onRevalidated(session, valid);

@@ -54,6 +54,10 @@ final class SessionHandshakes {
         this.localSessions = context.localSessions();
     }
 
+    int pendingRevalidations() {
+        return pendingRevalidations.size();
+    }
+
     /// Forgets the pending revalidations, which the leader will no longer answer.
     void close() {
         pendingRevalidations.clear();

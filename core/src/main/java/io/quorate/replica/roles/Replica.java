@@ -11,14 +11,17 @@ import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Effects;
 import io.quorate.replica.Event;
+import io.quorate.replica.LinkId;
 import io.quorate.replica.NewSessions;
 import io.quorate.replica.Recovered;
+import io.quorate.replica.Replication;
 import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Settings;
 import io.quorate.replica.Status;
 import io.quorate.replica.clients.RequestPipeline;
 import io.quorate.replica.context.ServerContext;
 import io.quorate.replica.fairness.ClientRule;
+import io.quorate.replica.leader.Learner;
 import io.quorate.replica.roles.leader.Serving;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
@@ -31,10 +34,12 @@ import io.quorate.zab.quorum.Configurations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// One server of the ensemble as a state machine: events in, effects out. It is driven by one thread and owns all
@@ -213,6 +218,8 @@ public final class Replica {
                 context.leaderTimeout().setPatient(isNeeded);
             case Event.BackupTaken ignored -> context.onBackup(false);
             case Event.SettingsReloaded(var settings) -> context.reload(settings, role.isBroadcasting());
+            case Event.SessionTimeoutsChanged(int minMillis, int maxMillis) ->
+                context.reload(context.settings().withSessionTimeouts(minMillis, maxMillis), role.isBroadcasting());
             case Event.RestoreRequested(var tree) -> restore(tree);
             case Event.FromLearner(var ignored, PeerMessage.LearnerInfo info) -> onLearnerInfo(info);
             case Event.LinkEvent ignored -> {
@@ -386,6 +393,15 @@ public final class Replica {
                         : null,
                 hasLocal ? toWallClock(context.localSessions().expiries()) : null,
                 pipeline.listWatches());
+    }
+
+    public Replication replication() {
+        Set<LinkId> active = role instanceof Leading leading
+                ? leading.leadership().learners().inStage(Learner.Stage.ACTIVE).stream()
+                        .map(Learner::link)
+                        .collect(Collectors.toSet())
+                : Set.of();
+        return new Replication(history.lastLogged(), pipeline.pendingRevalidations(), active);
     }
 
     /// When the latest backup was taken, in Unix time; 0 if none is known. {@link Effect.SaveRoster} has each change.

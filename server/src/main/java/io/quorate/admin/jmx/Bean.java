@@ -1,122 +1,181 @@
 package io.quorate.admin.jmx;
 
+import java.io.UncheckedIOException;
 import java.lang.invoke.MethodType;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.management.Attribute;
 import javax.management.AttributeList;
 import javax.management.AttributeNotFoundException;
 import javax.management.DynamicMBean;
+import javax.management.InvalidAttributeValueException;
+import javax.management.JMException;
 import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanInfo;
 import javax.management.MBeanOperationInfo;
 import javax.management.ReflectionException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// An MBean that is built from suppliers. All attributes are read-only: settings change only in the
-/// configuration file.
+/// An MBean that is built from suppliers. Listing it computes no value.
 final class Bean implements DynamicMBean {
-    private final String description;
-    private final Map<String, AttributeSource> attributes = new LinkedHashMap<>();
-    private final Map<String, Supplier<Object>> operations = new LinkedHashMap<>();
+    private static final Logger LOG = LoggerFactory.getLogger(Bean.class);
 
-    /// @param type null to use the class of the value
-    private record AttributeSource(@Nullable Class<?> type, Supplier<Object> value) {
-        Class<?> resolvedType() {
-            return type == null ? value.get().getClass() : type;
-        }
-    }
+    private final String description;
+    private final Map<String, Source> attributes = new LinkedHashMap<>();
+    private final Map<String, Operation> operations = new LinkedHashMap<>();
+
+    /// @param setter null if the attribute is read-only
+    private record Source(
+            Class<?> type,
+            Supplier<Object> getter,
+            @Nullable Consumer<Object> setter) {}
+
+    private record Operation(Class<?> type, Supplier<@Nullable Object> work) {}
 
     Bean(String description) {
         this.description = description;
     }
 
-    /// @param value supplies a string, number or boolean, always of the same class
-    Bean attribute(String name, Supplier<Object> value) {
-        attributes.put(name, new AttributeSource(null, value));
+    Bean attribute(String name, Class<?> type, Supplier<Object> getter) {
+        attributes.put(name, new Source(type, getter, null));
         return this;
     }
 
-    /// Adds an attribute with a declared type, so that listing the bean does not compute the value.
-    Bean attribute(String name, Class<?> type, Supplier<Object> value) {
-        attributes.put(name, new AttributeSource(type, value));
+    /// @param setter throws {@link IllegalArgumentException} for a value that it does not accept
+    Bean writable(String name, Class<?> type, Supplier<Object> getter, Consumer<Object> setter) {
+        attributes.put(name, new Source(type, getter, setter));
         return this;
     }
 
-    Bean operation(String name, Supplier<Object> work) {
-        operations.put(name, work);
+    Bean ofString(String name, Supplier<String> getter) {
+        return attribute(name, String.class, getter::get);
+    }
+
+    Bean ofInt(String name, IntSupplier getter) {
+        return attribute(name, int.class, getter::getAsInt);
+    }
+
+    Bean ofLong(String name, LongSupplier getter) {
+        return attribute(name, long.class, getter::getAsLong);
+    }
+
+    Bean ofBoolean(String name, BooleanSupplier getter) {
+        return attribute(name, boolean.class, getter::getAsBoolean);
+    }
+
+    /// Adds an operation with a result.
+    Bean query(String name, Class<?> type, Supplier<Object> work) {
+        operations.put(name, new Operation(type, work::get));
         return this;
     }
 
     Bean operation(String name, Runnable work) {
-        return operation(name, () -> {
+        operations.put(name, new Operation(void.class, () -> {
             work.run();
-            return "done";
-        });
+            return null;
+        }));
+        return this;
+    }
+
+    private Source source(String name) throws AttributeNotFoundException {
+        Source source = attributes.get(name);
+        if (source == null) {
+            throw new AttributeNotFoundException("Unknown attribute: " + name);
+        }
+        return source;
     }
 
     @Override
     public Object getAttribute(String name) throws AttributeNotFoundException {
-        AttributeSource shown = attributes.get(name);
-        if (shown == null) {
-            throw new AttributeNotFoundException("Unknown attribute: " + name);
-        }
-        return shown.value().get();
+        return source(name).getter().get();
     }
 
+    /// As JMX specifies, the result omits an attribute that cannot be read. An exporter still gets the others.
     @Override
     public AttributeList getAttributes(String[] names) {
         AttributeList list = new AttributeList();
         for (String name : names) {
-            AttributeSource shown = attributes.get(name);
-            if (shown != null) {
-                list.add(new Attribute(name, shown.value().get()));
+            try {
+                list.add(new Attribute(name, getAttribute(name)));
+            } catch (AttributeNotFoundException | IllegalStateException | UncheckedIOException e) {
+                LOG.debug("Cannot read the JMX attribute {}: {}", name, e.toString());
             }
         }
         return list;
     }
 
     @Override
-    public void setAttribute(Attribute attribute) throws AttributeNotFoundException {
-        throw new AttributeNotFoundException(
-                attribute.getName() + " is read-only; change it in the configuration file.");
+    public void setAttribute(Attribute attribute) throws AttributeNotFoundException, InvalidAttributeValueException {
+        String name = attribute.getName();
+        Source source = source(name);
+        Consumer<Object> setter = source.setter();
+        if (setter == null) {
+            throw new AttributeNotFoundException(
+                    name + " is read-only. To change a setting, edit zoo.cfg and restart the server.");
+        }
+        if (!MethodType.methodType(source.type()).wrap().returnType().isInstance(attribute.getValue())) {
+            throw new InvalidAttributeValueException(name + " needs a value of the type " + source.type());
+        }
+        try {
+            setter.accept(attribute.getValue());
+        } catch (IllegalArgumentException e) {
+            throw new InvalidAttributeValueException(e.getMessage());
+        }
     }
 
+    /// Returns the attributes that were set.
     @Override
     public AttributeList setAttributes(AttributeList changes) {
-        return new AttributeList();
+        AttributeList done = new AttributeList();
+        for (Attribute change : changes.asList()) {
+            try {
+                setAttribute(change);
+                done.add(change);
+            } catch (JMException e) {
+                LOG.warn("Cannot set the JMX attribute {}: {}", change.getName(), e.getMessage());
+            }
+        }
+        return done;
     }
 
     @Override
-    public Object invoke(String name, Object[] parameters, String[] signature) throws ReflectionException {
-        Supplier<Object> work = operations.get(name);
-        if (work == null) {
+    public @Nullable Object invoke(String name, Object[] parameters, String[] signature) throws ReflectionException {
+        Operation operation = operations.get(name);
+        if (operation == null) {
             throw new ReflectionException(new NoSuchMethodException(name));
         }
-        return work.get();
+        return operation.work().get();
     }
 
     @Override
     public MBeanInfo getMBeanInfo() {
-        List<MBeanAttributeInfo> shown = new ArrayList<>();
-        attributes.forEach((name, attribute) -> {
-            Class<?> type = attribute.resolvedType();
-            String typeName = MethodType.methodType(type).unwrap().returnType().getName();
-            shown.add(new MBeanAttributeInfo(name, typeName, name, true, false, type == Boolean.class));
-        });
-        List<MBeanOperationInfo> operationInfos = operations.keySet().stream()
-                .map(name ->
-                        new MBeanOperationInfo(name, name, null, Object.class.getName(), MBeanOperationInfo.ACTION))
-                .toList();
         return new MBeanInfo(
                 Bean.class.getName(),
                 description,
-                shown.toArray(MBeanAttributeInfo[]::new),
+                attributes.entrySet().stream()
+                        .map(entry -> info(entry.getKey(), entry.getValue()))
+                        .toArray(MBeanAttributeInfo[]::new),
                 null,
-                operationInfos.toArray(MBeanOperationInfo[]::new),
+                operations.entrySet().stream()
+                        .map(entry -> info(entry.getKey(), entry.getValue()))
+                        .toArray(MBeanOperationInfo[]::new),
                 null);
+    }
+
+    private static MBeanAttributeInfo info(String name, Source source) {
+        return new MBeanAttributeInfo(
+                name, source.type().getName(), name, true, source.setter() != null, source.type() == boolean.class);
+    }
+
+    private static MBeanOperationInfo info(String name, Operation operation) {
+        int impact = operation.type() == void.class ? MBeanOperationInfo.ACTION : MBeanOperationInfo.INFO;
+        return new MBeanOperationInfo(name, name, null, operation.type().getName(), impact);
     }
 }

@@ -1,14 +1,11 @@
 package io.quorate.admin.jmx;
 
-import io.quorate.admin.Numbers;
 import io.quorate.admin.ServerStats;
-import io.quorate.metrics.Metric;
-import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Status;
+import io.quorate.transport.quorum.PeerSocket;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executors;
@@ -101,26 +98,40 @@ public final class Beans implements AutoCloseable {
     private Map<String, Supplier<Bean>> expectedBeans() {
         Map<String, Supplier<Bean>> beans = new LinkedHashMap<>();
         Status status = stats.status();
+        RoleBeans roles = new RoleBeans(stats);
         if (status.standalone()) {
             String top = "name0=StandaloneServer_port" + stats.configured().clientPort();
-            beans.put(top, this::server);
-            beans.put(top + ",name1=InMemoryDataTree", this::tree);
+            beans.put(top, roles::server);
+            beans.put(top + ",name1=InMemoryDataTree", roles::tree);
             beans.putAll(connections.refresh(top, 1));
             return beans;
         }
+        MemberBeans members = new MemberBeans(stats);
         long self = stats.configured().serverId();
         String top = "name0=ReplicatedServer_id" + self;
-        beans.put(top, this::ensemble);
+        beans.put(top, members::ensemble);
         for (ServerStats.Peer peer : stats.peers()) {
-            beans.put(top + ",name1=replica." + peer.id(), () -> peer.id() == self ? self(peer) : replica(peer));
+            beans.put(top + ",name1=replica." + peer.id(), () -> members.other(peer.id()));
         }
-        String role = top + ",name1=replica." + self + ",name2=" + role(status);
-        beans.put(role, status.state() == ServerState.LEADING ? this::leader : this::server);
-        if (status.isActive()) {
-            beans.put(role + ",name3=InMemoryDataTree", this::tree);
+        // A server that a reconfiguration has removed keeps its bean.
+        String own = top + ",name1=replica." + self;
+        beans.put(own, members::self);
+        String role = own + ",name2=" + role(status);
+        beans.put(role, () -> roles.of(status.state()));
+        if (status.readOnly()) {
+            // The election goes on.
+            beans.put(own + ",name2=LeaderElection", roles::server);
         }
-        if (status.serving() || status.holding()) {
+        if (status.isActive() || status.readOnly()) {
+            beans.put(role + ",name3=InMemoryDataTree", roles::tree);
+        }
+        if (status.serving() || status.holding() || status.readOnly()) {
             beans.putAll(connections.refresh(role, 3));
+        }
+        for (PeerSocket learner : stats.learnerSockets()) {
+            String name = "%s,name3=Learner_Connections,name4=%s,name5=\"id:%s\""
+                    .formatted(role, ObjectName.quote(learner.remoteText()), learner.learner());
+            beans.put(name, () -> roles.learner(learner));
         }
         return beans;
     }
@@ -135,102 +146,6 @@ public final class Beans implements AutoCloseable {
             case OBSERVING -> "Observer";
             case LOOKING -> "LeaderElection";
         };
-    }
-
-    private Bean ensemble() {
-        return new Bean("The ensemble")
-                .attribute(
-                        "Name", () -> "ReplicatedServer_id" + stats.configured().serverId())
-                .attribute("QuorumSize", () -> stats.status().voters());
-    }
-
-    private Bean replica(ServerStats.Peer peer) {
-        return new Bean("A server of the ensemble")
-                .attribute("Name", () -> "replica." + peer.id())
-                .attribute("QuorumAddress", () -> String.join("|", peer.quorumAddresses()))
-                .attribute("ElectionAddress", () -> String.join("|", peer.electionAddresses()))
-                .attribute("ClientAddress", peer::clientAddress)
-                .attribute("LearnerType", () -> peer.votes() ? "PARTICIPANT" : "OBSERVER")
-                .attribute("Leader", () -> isLeader(peer.id()));
-    }
-
-    private boolean isLeader(long id) {
-        var leader = stats.status().leader();
-        return leader != null && leader.value() == id;
-    }
-
-    private Bean self(ServerStats.Peer peer) {
-        return replica(peer)
-                .attribute("StartTime", this::startTime)
-                .attribute("State", () -> stats.status().state().name().toLowerCase(Locale.ROOT))
-                .attribute("TickTime", () -> stats.configured().tickMillis())
-                .attribute("MaxClientCnxnsPerHost", () -> stats.configured().maxPerAddress())
-                .attribute("MinSessionTimeout", () -> stats.configured().minSessionTimeoutMillis())
-                .attribute("MaxSessionTimeout", () -> stats.configured().maxSessionTimeoutMillis());
-    }
-
-    private Bean server() {
-        return new Bean("Client statistics and settings of this server")
-                .attribute("Version", stats::version)
-                .attribute("StartTime", this::startTime)
-                .attribute("ClientPort", () -> String.valueOf(stats.configured().clientPort()))
-                .attribute(
-                        "SecureClientPort",
-                        () -> String.valueOf(stats.configured().secureClientPort()))
-                .attribute(
-                        "MinRequestLatency", () -> stats.connections().latency().minMillis())
-                .attribute(
-                        "AvgRequestLatency", () -> stats.connections().latency().averageMillis())
-                .attribute(
-                        "MaxRequestLatency", () -> stats.connections().latency().maxMillis())
-                .attribute("PacketsReceived", () -> stats.connections().received())
-                .attribute("PacketsSent", () -> stats.connections().sent())
-                .attribute(
-                        "OutstandingRequests", () -> (long) stats.connections().outstanding())
-                .attribute("NumAliveConnections", () ->
-                        (long) stats.connections().rows().size())
-                .attribute("AuthFailedCount", counter("auth_failed_count"))
-                .attribute("NonMTLSLocalConnCount", counter("non_mtls_local_conn_count"))
-                .attribute("NonMTLSRemoteConnCount", counter("non_mtls_remote_conn_count"))
-                .attribute(
-                        "FsyncThresholdExceedCount",
-                        () -> stats.measurements().countOf(Metric.FSYNC_THRESHOLD_EXCEED_COUNT))
-                .attribute("DataDirSize", stats::snapshotBytes)
-                .attribute("LogDirSize", stats::logBytes)
-                .attribute("TickTime", () -> stats.configured().tickMillis())
-                .attribute("MaxClientCnxnsPerHost", () -> stats.configured().maxPerAddress())
-                .attribute("MinSessionTimeout", () -> stats.configured().minSessionTimeoutMillis())
-                .attribute("MaxSessionTimeout", () -> stats.configured().maxSessionTimeoutMillis())
-                .operation("resetStatistics", stats.operations()::resetTotals)
-                .operation("resetLatency", stats.operations()::resetTotals);
-    }
-
-    private Bean leader() {
-        return server().attribute("CurrentZxid", this::zxid)
-                .attribute("LastProposalSize", () -> (int) stats.proposalSizes().last())
-                .attribute("MinProposalSize", () -> (int) stats.proposalSizes().min())
-                .attribute("MaxProposalSize", () -> (int) stats.proposalSizes().max());
-    }
-
-    private Bean tree() {
-        return new Bean("The znodes")
-                .attribute("NodeCount", () -> stats.status().counts().znodes())
-                .attribute("WatchCount", () -> stats.status().counts().watches())
-                .attribute("LastZxid", this::zxid)
-                .operation("approximateDataSize", () -> stats.status().counts().approximateSizeBytes())
-                .operation("countEphemerals", () -> stats.status().counts().ephemerals());
-    }
-
-    private String zxid() {
-        return stats.status().zxid().toString();
-    }
-
-    private Supplier<Object> counter(String name) {
-        return () -> stats.connections().counters().getOrDefault(name, 0L);
-    }
-
-    private String startTime() {
-        return Numbers.time(System.currentTimeMillis() - stats.uptimeMillis());
     }
 
     @Override

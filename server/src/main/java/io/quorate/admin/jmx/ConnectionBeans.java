@@ -67,7 +67,9 @@ final class ConnectionBeans {
                 .attribute(
                         "EphemeralNodes",
                         String[].class,
-                        () -> stats.ephemeralsOf(first.session()).toArray(String[]::new))
+                        () -> stats.ephemeralsOf(first.session()).stream()
+                                .sorted()
+                                .toArray(String[]::new))
                 .attribute("PacketsReceived", long.class, () -> row.get().received())
                 .attribute("PacketsSent", long.class, () -> row.get().sent())
                 .attribute("OutstandingRequests", long.class, () ->

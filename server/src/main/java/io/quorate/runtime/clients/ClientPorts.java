@@ -47,10 +47,15 @@ public final class ClientPorts {
         words = new FourLetterAnswers(config.fourLetterWords(), stats);
     }
 
-    /// Applies the reloadable settings of `next`.
+    /// Applies the reloadable settings of `next`, which the statistics must already have.
     public void reload(ClientListener clients, ServerConfig next) {
         words.allow(next.fourLetterWords());
-        clients.setLimits(transportSettings(next));
+        applyLimits(clients);
+    }
+
+    /// A reload and a change through JMX may overlap. The last caller applies the configuration in force.
+    private synchronized void applyLimits(ClientListener clients) {
+        clients.setLimits(transportSettings(stats.config()));
     }
 
     public ClientListener open(SocketLoops loops, Inbox inbox) {
@@ -59,6 +64,7 @@ public final class ClientPorts {
         Encryption plain = tls != null && tls.unified() ? secure.orPlain(false) : Encryption.NONE;
         ClientListener clients = new ClientListener(loops, transportSettings(config), plain, inbox, words);
         shutdown.add(clients::close);
+        stats.onLimitChange(() -> applyLimits(clients));
         if (config.membership().service().reads().room() instanceof ResponseMemoryLimit limit) {
             limit.setUnreadBytes(clients::unreadOutputBytes);
         }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// Builds a {@link ServerConfig} from the server's arguments: the path of a zoo.cfg, or `<port> <dataDir>
 /// [tickTime] [maxClientCnxns]` for a standalone server.
 public final class ConfigReader {
-    private static final int MIN_TIMEOUT_TICKS = 2;
-    private static final int MAX_TIMEOUT_TICKS = 20;
+    static final int MIN_TIMEOUT_TICKS = 2;
+    static final int MAX_TIMEOUT_TICKS = 20;
     private static final int STANDALONE_INIT_LIMIT = 10;
     private static final int STANDALONE_SYNC_LIMIT = 5;
 

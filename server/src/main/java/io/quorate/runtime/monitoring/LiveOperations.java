@@ -3,6 +3,7 @@ package io.quorate.runtime.monitoring;
 import io.quorate.admin.AdminOperations;
 import io.quorate.model.SessionId;
 import io.quorate.replica.Event;
+import io.quorate.replica.LinkId;
 import io.quorate.transport.clients.ClientListener;
 import io.quorate.transport.quorum.QuorumPort;
 import java.net.InetSocketAddress;
@@ -15,6 +16,49 @@ record LiveOperations(LiveServerStats stats) implements AdminOperations {
         stats.measurements().reset();
         stats.learnerTimes().reset();
         stats.withClients(ClientListener::resetTotals);
+    }
+
+    @Override
+    public void resetLatency() {
+        stats.withClients(listener -> listener.counters().resetLatency());
+    }
+
+    @Override
+    public void resetMaxLatency() {
+        stats.withClients(listener -> listener.counters().resetMaxLatency());
+    }
+
+    @Override
+    public void resetPackets() {
+        stats.withClients(listener -> listener.counters().resetPackets());
+    }
+
+    @Override
+    public void resetAuthFailures() {
+        stats.withClients(listener -> listener.counters().resetAuthFailures());
+    }
+
+    @Override
+    public void resetHandshakesWithoutCertificate() {
+        stats.withClients(listener -> listener.counters().resetHandshakesWithoutCertificate());
+    }
+
+    @Override
+    public void resetProposalSizes() {
+        stats.resetProposalSizes();
+    }
+
+    @Override
+    public void set(String key, Number value) {
+        stats.liveConfig().set(key, value);
+    }
+
+    @Override
+    public void terminateLink(LinkId link) {
+        QuorumPort port = stats.quorumPort();
+        if (port != null) {
+            port.terminate(link);
+        }
     }
 
     @Override

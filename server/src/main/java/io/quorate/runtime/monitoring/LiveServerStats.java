@@ -25,6 +25,7 @@ import io.quorate.model.SubtreeGrowth;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Event;
+import io.quorate.replica.Replication;
 import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Status;
 import io.quorate.replica.fairness.ClientRule;
@@ -32,11 +33,14 @@ import io.quorate.replica.roles.Replica;
 import io.quorate.runtime.configuration.ConfigReload;
 import io.quorate.runtime.configuration.ConfigText;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.configuration.SettingsInEffect;
 import io.quorate.runtime.failover.LeaderChanges;
 import io.quorate.transport.clients.ClientListener;
 import io.quorate.transport.clients.InternalConnections;
 import io.quorate.transport.clients.statistics.Connections;
+import io.quorate.transport.clients.statistics.SizeStats;
 import io.quorate.transport.quorum.LearnerConnection;
+import io.quorate.transport.quorum.PeerSocket;
 import io.quorate.transport.quorum.QuorumPort;
 import io.quorate.tree.Quota;
 import io.quorate.tree.Tree;
@@ -46,11 +50,11 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -67,8 +71,7 @@ public final class LiveServerStats implements ServerStats {
 
     private static final int DEFAULT_CLIENT_PORT = 2181;
 
-    private volatile ServerConfig config;
-    private volatile SortedMap<String, String> changedSettings = Collections.emptySortedMap();
+    private final LiveConfig liveConfig;
     private final String version;
     private final long startedNanos = System.nanoTime();
 
@@ -88,7 +91,8 @@ public final class LiveServerStats implements ServerStats {
     private volatile boolean stopping;
     private volatile long lastBackupMillis;
     private volatile long leaderSinceNanos;
-    private volatile Sizes proposalSizes = Sizes.NONE;
+    private volatile long roleStartMillis = System.currentTimeMillis();
+    private final SizeStats proposalSizes = new SizeStats();
     private final DiskCondition diskCondition = new DiskCondition();
     private volatile Zxid knownCommitted = Zxid.ZERO;
     private volatile LongFunction<Fields> samples = ignored -> new Fields();
@@ -100,7 +104,7 @@ public final class LiveServerStats implements ServerStats {
     private volatile @Nullable QuorumPort learners;
 
     public LiveServerStats(ServerConfig config, String version, Measurements measurements, Replica initialReplica) {
-        this.config = config;
+        this.liveConfig = new LiveConfig(config, this::post);
         this.version = version;
         this.measurements = measurements;
         this.initialConfiguration = config.file() == null ? "" : Secrets.redactFile(ConfigText.reread(config.file()));
@@ -114,7 +118,10 @@ public final class LiveServerStats implements ServerStats {
     public void publish(Status now, Tree applied) {
         if (isLeader(now) && !isLeader(status)) {
             leaderSinceNanos = System.nanoTime();
-            proposalSizes = Sizes.NONE;
+            proposalSizes.reset();
+        }
+        if (now.state() != status.state() || now.epoch() != status.epoch()) {
+            roleStartMillis = System.currentTimeMillis();
         }
         if (now.phase().equals("broadcast")) {
             knownCommitted = applied.zxid();
@@ -131,8 +138,16 @@ public final class LiveServerStats implements ServerStats {
     }
 
     public void onReload(ConfigReload reload) {
-        changedSettings = reload.changed();
-        config = reload.config();
+        liveConfig.onReload(reload);
+    }
+
+    /// @param action applies the limits of {@link #config} to the client ports, after JMX has changed one
+    public void onLimitChange(Runnable action) {
+        liveConfig.onLimitChange(action);
+    }
+
+    LiveConfig liveConfig() {
+        return liveConfig;
     }
 
     /// Sets the access to the replica, for state that is not published after each batch.
@@ -146,10 +161,9 @@ public final class LiveServerStats implements ServerStats {
     }
 
     /// Called on the replica thread for each txn that is passed to the log.
-    @SuppressWarnings("NonAtomicOperationOnVolatileField") // one writer
     public void recordLoggedTxn(int bytes) {
         if (status.state() == ServerState.LEADING) {
-            proposalSizes = proposalSizes.and(bytes);
+            proposalSizes.add(bytes);
         }
     }
 
@@ -189,8 +203,8 @@ public final class LiveServerStats implements ServerStats {
     }
 
     private String clientHost() {
-        ServerConfig.ClientTls tls = config.clientTls();
-        String host = hasPlainPort() || tls == null ? config.clients().host() : tls.host();
+        ServerConfig.ClientTls tls = config().clientTls();
+        String host = hasPlainPort() || tls == null ? config().clients().host() : tls.host();
         return host == null || host.equals("0.0.0.0") || host.equals("::") ? "127.0.0.1" : host;
     }
 
@@ -234,7 +248,7 @@ public final class LiveServerStats implements ServerStats {
 
     /// The configuration in force, with the changes of a reload.
     public ServerConfig config() {
-        return config;
+        return liveConfig.get();
     }
 
     public RecentEvents recentEvents() {
@@ -261,7 +275,7 @@ public final class LiveServerStats implements ServerStats {
 
     /// In Unix time; 0 if no backup is known. Observers are not told of each backup.
     public long lastBackupMillis() {
-        return status.observes(config.membership().self()) ? 0 : lastBackupMillis;
+        return status.observes(config().membership().self()) ? 0 : lastBackupMillis;
     }
 
     @Override
@@ -287,7 +301,7 @@ public final class LiveServerStats implements ServerStats {
 
     @Override
     public Configured configured() {
-        ServerConfig now = config;
+        ServerConfig now = config();
         ServerConfig.Timing timing = now.timing();
         PeerAddress own =
                 now.membership().standalone() ? null : now.membership().own().address();
@@ -380,7 +394,7 @@ public final class LiveServerStats implements ServerStats {
 
     @Override
     public SortedMap<String, String> reloadableSettings() {
-        return ConfigReload.shown(config, changedSettings);
+        return liveConfig.shown();
     }
 
     @Override
@@ -455,7 +469,42 @@ public final class LiveServerStats implements ServerStats {
 
     @Override
     public Sizes proposalSizes() {
-        return proposalSizes;
+        return proposalSizes.sizes();
+    }
+
+    void resetProposalSizes() {
+        proposalSizes.reset();
+    }
+
+    @Override
+    public Object setting(String key) {
+        return new SettingsInEffect(config()).get(key);
+    }
+
+    @Override
+    public long roleStartMillis() {
+        return roleStartMillis;
+    }
+
+    @Override
+    public Replication replication() {
+        Replication replication = ask(Replica::replication);
+        if (replication == null) {
+            throw new IllegalStateException("the server is stopping or busy");
+        }
+        return replication;
+    }
+
+    @Override
+    public List<PeerSocket> learnerSockets() {
+        QuorumPort port = learners;
+        return port == null ? List.of() : port.sockets(true);
+    }
+
+    @Override
+    public Optional<PeerSocket> leaderSocket() {
+        QuorumPort port = learners;
+        return port == null ? Optional.empty() : port.sockets(false).stream().findAny();
     }
 
     @Override

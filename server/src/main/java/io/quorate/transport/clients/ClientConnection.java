@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
@@ -135,7 +136,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         int millis = listener.settings().connections().sessionlessTimeoutMillis();
         deadline = channel.eventLoop()
                 .schedule(
-                        () -> close(CloseReason.SILENCE, "a complete handshake was expected within " + millis + " ms"),
+                        () -> close(
+                                CloseReason.SILENCE,
+                                "a complete handshake was expected within " + millis
+                                        + " ms (nio.sessionlessCnxnTimeout)"),
                         millis,
                         TimeUnit.MILLISECONDS);
     }
@@ -164,13 +168,25 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         if (event instanceof ChannelInputShutdownEvent) {
             inputEnded();
         } else if (event instanceof SslHandshakeCompletionEvent handshake && !handshake.isSuccess()) {
-            close(CloseReason.BAD_TLS, String.valueOf(handshake.cause()));
+            // The message of the first exception is a hex dump.
+            close(
+                    CloseReason.BAD_TLS,
+                    handshake.cause() instanceof NotSslRecordException
+                            ? "the client does not use TLS. Enable TLS in the client, or connect it to clientPort"
+                            : String.valueOf(handshake.cause()));
         }
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        onClosedByClient();
         close(CloseReason.FAILURE, cause.toString());
+    }
+
+    private void onClosedByClient() {
+        if (phase == Phase.OPEN && !draining) {
+            outbox.largeReply().onDisconnect(listener.warnings(), session, remote);
+        }
     }
 
     /// The client has shut down its output. The reply to a four-letter word is still sent; a session needs both
@@ -331,7 +347,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         if (!count(delivered, nowNanos)) {
-            close(CloseReason.SLOW_READER, outbox.waitingBytes() + " bytes wait to be read");
+            TransportSettings.Memory max = listener.settings().memory();
+            close(
+                    CloseReason.SLOW_READER,
+                    "%d bytes wait to be read; the limits are %d for one client, and %d for all"
+                            .formatted(outbox.waitingBytes(), max.outputPerConnection(), max.output()));
             return;
         }
         outbox.add(delivered.messages());
@@ -378,6 +398,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             case ServerMessage.Reply reply -> {
                 traffic.moveToFront(reply.xid());
                 limits.onReply(traffic.oldestBytes(), bytes);
+                outbox.largeReply().onQueued(traffic.oldest(), reply.xid(), bytes);
                 onReply(reply, repliedNanos, nowNanos);
             }
             case ServerMessage.Notification ignored -> {
@@ -472,6 +493,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     /// The only cleanup path. Called once, when the channel has closed for any reason.
     void closed() {
+        onClosedByClient();
         phase = Phase.CLOSING;
         cancelDeadline();
         incoming.discard();

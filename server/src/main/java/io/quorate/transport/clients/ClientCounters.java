@@ -7,17 +7,29 @@ import io.quorate.model.OpCode;
 import io.quorate.transport.clients.statistics.CloseLog;
 import io.quorate.transport.clients.statistics.CloseReason;
 import io.quorate.transport.clients.statistics.Connections;
+import io.quorate.transport.clients.statistics.LatencyPeriod;
 import io.quorate.transport.clients.statistics.LoopTraffic;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.ObjLongConsumer;
 import java.util.function.ToLongFunction;
 
 /// Adds up the traffic of all event loops, throttling and closed connections. The counters have
-/// ZooKeeper's names, except for the additional ones per close reason.
-record ClientCounters(ClientListener listener, Collection<ResponseDelivery> loops) {
+/// ZooKeeper's names, except for the additional ones per close reason. Thread-safe.
+public final class ClientCounters {
+    private final ClientListener listener;
+    private final Collection<ResponseDelivery> loops;
+    private final AtomicReference<LatencyPeriod> period = new AtomicReference<>(LatencyPeriod.WHOLE);
+    private volatile long authFailuresAtReset;
+
+    ClientCounters(ClientListener listener, Collection<ResponseDelivery> loops) {
+        this.listener = listener;
+        this.loops = loops;
+    }
+
     Connections table(List<Connections.Row> rows) {
         Map<OpCode, Distribution> latencies = latencies();
         Map<String, Object> counters = counters();
@@ -28,8 +40,55 @@ record ClientCounters(ClientListener listener, Collection<ResponseDelivery> loop
                 sum(loop -> loop.traffic().sent()),
                 listener.requestsInFlight(),
                 latencies,
-                loops.stream().map(loop -> loop.writer().replySizes().sizes()).reduce(Sizes.NONE, Sizes::merge),
-                counters);
+                replySizes(),
+                counters,
+                period.get().latency(Distribution.of(latencies.values())));
+    }
+
+    /// The last size is that of the event loop which has delivered last.
+    private Sizes replySizes() {
+        Sizes all = Sizes.NONE;
+        long newestNanos = 0;
+        for (ResponseDelivery loop : loops) {
+            Sizes sizes = loop.writer().replySizes().sizes();
+            long nanos = loop.deliveredNanos();
+            if (sizes.last() >= 0 && (all.last() < 0 || nanos - newestNanos > 0)) {
+                newestNanos = nanos;
+                all = sizes.merge(all);
+            } else {
+                all = all.merge(sizes);
+            }
+        }
+        return all;
+    }
+
+    void resetTotals() {
+        for (ResponseDelivery loop : loops) {
+            loop.traffic().reset();
+            loop.writer().resetCounters();
+        }
+        period.set(LatencyPeriod.WHOLE);
+    }
+
+    public void resetPackets() {
+        traffic().forEach(LoopTraffic::resetPackets);
+    }
+
+    public void resetLatency() {
+        period.set(LatencyPeriod.after(Distribution.of(latencies().values())));
+    }
+
+    public void resetMaxLatency() {
+        Distribution all = Distribution.of(latencies().values());
+        period.updateAndGet(before -> before.withMaxAfter(all));
+    }
+
+    public void resetAuthFailures() {
+        authFailuresAtReset = listener.closeLog().countOf(CloseReason.AUTH_FAILED);
+    }
+
+    public void resetHandshakesWithoutCertificate() {
+        listener.handshakes().resetWithoutCertificate();
     }
 
     Map<OpCode, Distribution> latencies() {
@@ -50,7 +109,7 @@ record ClientCounters(ClientListener listener, Collection<ResponseDelivery> loop
         total.accept("watch_bytes", sum(loop -> loop.writer().notifiedBytes()));
         listener.handshakes().emitHandshakes(counters::put);
         total.accept("unsuccessful_handshake", closed.countOf(CloseReason.BAD_TLS));
-        counters.put("auth_failed_count", closed.countOf(CloseReason.AUTH_FAILED));
+        counters.put("auth_failed_count", Math.max(0, closed.countOf(CloseReason.AUTH_FAILED) - authFailuresAtReset));
         total.accept(
                 "connection_rejected",
                 closed.countOf(
@@ -67,9 +126,11 @@ record ClientCounters(ClientListener listener, Collection<ResponseDelivery> loop
         long all = closed.countOf(CloseReason.values());
         total.accept("connection_drop_count", all);
         total.accept("connections_closed", all);
+        Map<String, Long> byMetric = new LinkedHashMap<>();
         for (CloseReason reason : CloseReason.values()) {
-            total.accept("connections_closed_" + reason.metric(), closed.countOf(reason));
+            byMetric.merge("connections_closed_" + reason.metric(), closed.countOf(reason), Long::sum);
         }
+        byMetric.forEach(total::accept);
         return counters;
     }
 

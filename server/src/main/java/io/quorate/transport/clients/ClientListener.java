@@ -18,6 +18,7 @@ import io.quorate.replica.ConnectionId;
 import io.quorate.replica.DisconnectReason;
 import io.quorate.transport.DescriptorReserve;
 import io.quorate.transport.Inbox;
+import io.quorate.transport.LimitedLog;
 import io.quorate.transport.ListenSockets;
 import io.quorate.transport.SocketLoops;
 import io.quorate.transport.accounts.ClientAccount;
@@ -44,6 +45,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /// The client port: accepts connections, passes requests to the replica, and sends its replies.
 ///
@@ -70,6 +72,7 @@ public final class ClientListener implements AutoCloseable {
     private final AtomicInteger inFlight = new AtomicInteger();
 
     private final CloseLog closeLog = new CloseLog();
+    private final LimitedLog warnings = LimitedLog.ofWarnings(LoggerFactory.getLogger(ClientListener.class));
     private final ClientAccounts accounts = new ClientAccounts();
     private final SlowRequestLog slowRequests;
     private final RequestThrottle requestThrottle;
@@ -281,10 +284,12 @@ public final class ClientListener implements AutoCloseable {
 
     /// Resets the totals over all connections.
     public void resetTotals() {
-        for (ResponseDelivery delivery : deliveries.values()) {
-            delivery.traffic().reset();
-            delivery.writer().resetCounters();
-        }
+        counters.resetTotals();
+    }
+
+    /// For resetting single statistics.
+    public ClientCounters counters() {
+        return counters;
     }
 
     /// Resets the statistics of each connection. Waits for the event loops, so it must not run on one.
@@ -397,6 +402,10 @@ public final class ClientListener implements AutoCloseable {
 
     CloseLog closeLog() {
         return closeLog;
+    }
+
+    LimitedLog warnings() {
+        return warnings;
     }
 
     SlowRequestLog slowRequests() {

@@ -16,6 +16,9 @@ record FirstMessageReader(ClientListener listener) {
     /// Far more than any handshake needs. The limit is low because the client is still anonymous.
     private static final int MAX_HANDSHAKE_BYTES = 64 << 10;
 
+    /// The first two bytes of a TLS client: the record type and the major version.
+    private static final int TLS_HANDSHAKE = 0x1603;
+
     /// Returns whether a complete handshake was consumed.
     boolean read(ClientConnection connection, IncomingFrames incoming) {
         int length = incoming.length();
@@ -25,7 +28,11 @@ record FirstMessageReader(ClientListener listener) {
         }
         int max = Math.min(listener.settings().requests().maxFrameBytes(), MAX_HANDSHAKE_BYTES);
         if (length < 0 || length > max) {
-            connection.close(CloseReason.FRAME_LENGTH, "length " + length + ", expected 0 to " + max);
+            connection.close(
+                    CloseReason.FRAME_LENGTH,
+                    length >>> Short.SIZE == TLS_HANDSHAKE
+                            ? "the client uses TLS. Connect it to secureClientPort, or set client.portUnification=true"
+                            : "length " + length + ", expected a connect request of at most " + max + " bytes");
             return false;
         }
         if (!incoming.isComplete(length)) {

@@ -16,7 +16,7 @@ final class HandshakeLimiter {
     private final SharedHistogram tokenDeficits = new SharedHistogram();
     private final AtomicLong local = new AtomicLong();
     private final AtomicLong remote = new AtomicLong();
-    private final AtomicLong withCertificate = new AtomicLong();
+    private final AtomicLong handshakes = new AtomicLong();
     private final AtomicLong resumptions = new AtomicLong();
 
     HandshakeLimiter(ConnectionThrottle.Settings settings) {
@@ -32,8 +32,10 @@ final class HandshakeLimiter {
     ///
     /// @param subject the subject of the client's certificate; null without one
     boolean admits(ConnectRequest request, InetAddress from, @Nullable String subject) {
-        AtomicLong withoutCertificate = from.isLoopbackAddress() ? local : remote;
-        (subject == null ? withoutCertificate : withCertificate).incrementAndGet();
+        handshakes.incrementAndGet();
+        if (subject == null) {
+            (from.isLoopbackAddress() ? local : remote).incrementAndGet();
+        }
         boolean resumes = !request.session().equals(SessionId.NONE);
         if (resumes) {
             resumptions.incrementAndGet();
@@ -43,8 +45,13 @@ final class HandshakeLimiter {
         return admitted;
     }
 
+    void resetWithoutCertificate() {
+        local.set(0);
+        remote.set(0);
+    }
+
     void emitHandshakes(BiConsumer<String, Object> sink) {
-        sink.accept("connection_request_count", new Total(local.get() + remote.get() + withCertificate.get()));
+        sink.accept("connection_request_count", new Total(handshakes.get()));
         sink.accept("connection_revalidate_count", new Total(resumptions.get()));
         sink.accept("non_mtls_local_conn_count", local.get());
         sink.accept("non_mtls_remote_conn_count", remote.get());

@@ -33,6 +33,8 @@ final class Outbox {
     /// How many bytes of the first message have been written, if it is long.
     private int firstMessageOffset;
 
+    private final LargeReply largeReply = new LargeReply();
+
     private long heldBytes;
     private long countedBytes;
     private boolean writing;
@@ -56,6 +58,10 @@ final class Outbox {
         } else if (!more.isEmpty()) {
             messages = more;
         }
+    }
+
+    LargeReply largeReply() {
+        return largeReply;
     }
 
     boolean isEmpty() {
@@ -117,7 +123,11 @@ final class Outbox {
     private ByteBuf nextPiece(ArrayDeque<ServerMessage> queue, FrameWriter writer) {
         ByteBuf out = channel.alloc().buffer();
         try {
+            boolean isFirst = firstMessageOffset == 0;
             firstMessageOffset = writer.append(queue.element(), firstMessageOffset, out);
+            if (isFirst && queue.element() instanceof ServerMessage.Reply reply) {
+                largeReply.onSent(reply.xid(), out.getInt(0));
+            }
         } catch (RuntimeException | OutOfMemoryError e) {
             out.release();
             throw e;

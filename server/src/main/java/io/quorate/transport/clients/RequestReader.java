@@ -17,8 +17,14 @@ record RequestReader(ClientListener listener) {
     boolean read(ClientConnection connection, IncomingFrames incoming) {
         int length = incoming.length();
         int max = listener.settings().requests().maxFrameBytes();
-        if (length < 0 || length > max) {
+        if (length < 0) {
             connection.close(CloseReason.FRAME_LENGTH, "length " + length + ", expected 0 to " + max);
+            return false;
+        }
+        if (length > max) {
+            connection.close(
+                    CloseReason.REQUEST_TOO_LARGE,
+                    "session " + connection.session() + " sent " + length + " bytes, but jute.maxbuffer is " + max);
             return false;
         }
         boolean whole = incoming.isComplete(length);
@@ -46,6 +52,9 @@ record RequestReader(ClientListener listener) {
         }
         OpCode operation = request.request().op();
         boolean late = connection.limits().begin(length, operation);
+        if (late) {
+            logRejection(connection, operation);
+        }
         connection.onRequest(request.request(), operation, request.xid(), length);
         Sender sender = connection.account().sender();
         Request effective = late ? new Request.Throttled(operation) : request.request();
@@ -57,6 +66,19 @@ record RequestReader(ClientListener listener) {
                         sender,
                         operation.kind() == OpCode.Kind.WRITE,
                         length);
+    }
+
+    private void logRejection(ClientConnection connection, OpCode operation) {
+        TransportSettings.Requests limits = listener.settings().requests();
+        listener.warnings()
+                .log(
+                        "Rejected {} of session {} at {}: it waited longer than throttled_op_wait_time ({} ms). Raise"
+                                + " that key or request_throttle_max_requests ({}), or reduce the load",
+                        operation,
+                        connection.session(),
+                        connection.remote(),
+                        limits.maxWaitMillis(),
+                        limits.throttle());
     }
 
     /// Whether the next request may proceed. If not, its connection is queued or closed.

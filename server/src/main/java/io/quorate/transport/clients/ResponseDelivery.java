@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Delivers the replica's messages to the connections of one event loop.
 ///
@@ -16,6 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class ResponseDelivery {
     private final FrameWriter writer = new FrameWriter();
     private final LoopTraffic traffic = new LoopTraffic();
+    private final AtomicLong deliveredNanos = new AtomicLong();
     private final RequestBatch requestBatch;
     private final LoopQueue<List<ResponseBatch>> queue;
 
@@ -37,6 +39,11 @@ final class ResponseDelivery {
 
     LoopTraffic traffic() {
         return traffic;
+    }
+
+    /// When the last batch was delivered. Thread-safe.
+    long deliveredNanos() {
+        return deliveredNanos.get();
     }
 
     RequestBatch requestBatch() {
@@ -62,6 +69,7 @@ final class ResponseDelivery {
         for (List<ResponseBatch> batch = batches.poll(); batch != null; batch = batches.poll()) {
             // Read the clock for each batch: a newer batch may answer requests that arrived after the last reading.
             long now = System.nanoTime();
+            deliveredNanos.setRelease(now);
             for (ResponseBatch delivered : batch) {
                 try {
                     delivered.connection().accept(delivered, now);

@@ -35,6 +35,9 @@ final class Link extends ChannelInboundHandlerAdapter {
 
     private static final int MAX_RETAINED_BYTES = 256 << 10;
 
+    private static final String SIZE_ADVICE = ". The limit follows from jute.maxbuffer and jute.maxbuffer.extrasize:"
+            + " set the same values on all servers, large enough for the largest znode";
+
     private final QuorumPort port;
     private final LinkId id;
     private final EventLoop loop;
@@ -199,7 +202,7 @@ final class Link extends ChannelInboundHandlerAdapter {
         reader.end();
     }
 
-    private void close(String reason) {
+    void close(String reason) {
         if (!closed) {
             port.warnings()
                     .log(
@@ -261,7 +264,7 @@ final class Link extends ChannelInboundHandlerAdapter {
                 }
             }
         } catch (MalformedException e) {
-            close(String.valueOf(e.getMessage()));
+            close(e.getMessage() + (e.exceedsLimit() ? SIZE_ADVICE : ""));
         } finally {
             ReferenceCountUtil.release(message);
         }
@@ -338,5 +341,20 @@ final class Link extends ChannelInboundHandlerAdapter {
             return null;
         }
         return traffic.snapshot(learner, remote, to.unsafe().outboundBuffer());
+    }
+
+    /// Returns null if the link is not connected, or its learner has not sent its id. Thread-safe.
+    @Nullable
+    PeerSocket socket() {
+        Channel to = channel;
+        ServerId learner = toLeader ? new ServerId(0) : traffic.learner();
+        if (to == null
+                || learner == null
+                || !(to.remoteAddress() instanceof InetSocketAddress remote)
+                || !(to.localAddress() instanceof InetSocketAddress local)) {
+            return null;
+        }
+        var unsent = to.unsafe().outboundBuffer();
+        return new PeerSocket(id, learner, remote, local.getPort(), unsent == null ? 0 : unsent.size());
     }
 }

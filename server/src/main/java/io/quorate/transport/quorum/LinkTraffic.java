@@ -24,10 +24,10 @@ final class LinkTraffic {
 
     private final LearnerTimes times;
 
-    /// The learner's id. These three fields are owned by the link's event loop.
+    /// The learner's id. The link's event loop writes these three fields; `serverKnown` publishes `server`.
     private long server;
 
-    private boolean serverKnown;
+    private volatile boolean serverKnown;
     private boolean timingBatch;
 
     /// The zxid of the proposal being timed; 0 for none. Written after `timedSinceNanos`, and read before it.
@@ -37,6 +37,12 @@ final class LinkTraffic {
 
     LinkTraffic(LearnerTimes times) {
         this.times = times;
+    }
+
+    /// Null until the learner has sent its id, and on the learner's side.
+    @Nullable
+    ServerId learner() {
+        return serverKnown ? new ServerId(server) : null;
     }
 
     void countReceived(int packets, int forwardedRequests) {

@@ -86,7 +86,9 @@ final class LinkWriter {
         }
         long bytes = waitingBytes(to);
         if (port.exceedsLimit(bytes)) {
-            closeLink.accept(bytes + " bytes wait to be read by the peer, which exceeds the memory limit");
+            closeLink.accept(bytes + " bytes wait to be read by the peer, which exceeds the memory limit of "
+                    + port.settings().maxOutboundBytes()
+                    + " bytes for all peers. Check the peer and its network, or raise this server's heap");
         }
     }
 

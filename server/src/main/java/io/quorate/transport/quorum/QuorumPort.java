@@ -19,8 +19,10 @@ import io.quorate.transport.PeerSecurity;
 import io.quorate.transport.SocketLoops;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
@@ -225,6 +227,24 @@ public final class QuorumPort implements AutoCloseable {
         return target == null ? null : target.connection(learner);
     }
 
+    /// The links that this server has accepted, or those that it has dialed. Thread-safe.
+    public List<PeerSocket> sockets(boolean accepted) {
+        return links.values().stream()
+                .filter(link -> link.isAccepted() == accepted)
+                .map(Link::socket)
+                .filter(Objects::nonNull)
+                .sorted(Comparator.comparing(PeerSocket::learner))
+                .toList();
+    }
+
+    /// Closes the link at an operator's request. Thread-safe.
+    public void terminate(LinkId link) {
+        Link target = links.get(link);
+        if (target != null) {
+            EventLoops.execute(loop, () -> target.close("an operator has asked for it through JMX"));
+        }
+    }
+
     /// The latencies of learners, including disconnected ones.
     public LearnerTimes learnerTimes() {
         return learnerTimes;
@@ -249,7 +269,9 @@ public final class QuorumPort implements AutoCloseable {
             warnings.log(
                     "Refused a learner at {}: {}",
                     channel.remoteAddress(),
-                    open ? "too many learners" : "this server is not accepting learners");
+                    open
+                            ? "too many learners; the limit is " + settings.maxLearners()
+                            : "this server is not accepting learners");
             links.remove(link.id());
             var unused = channel.close();
         }

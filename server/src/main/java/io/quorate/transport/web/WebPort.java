@@ -12,6 +12,7 @@ import io.netty.handler.flow.FlowControlHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.quorate.transport.DescriptorReserve;
 import io.quorate.transport.EventLoops;
+import io.quorate.transport.LimitedLog;
 import io.quorate.transport.ListenSockets;
 import io.quorate.transport.tls.Encryption;
 import java.net.InetSocketAddress;
@@ -19,6 +20,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.LoggerFactory;
 
 /// An HTTP/1.1 port. It has its own event loop, so HTTP load does not delay ZooKeeper clients.
 ///
@@ -32,6 +34,7 @@ public final class WebPort implements AutoCloseable {
 
     private static final int IDLE_SECONDS = 60;
 
+    private final LimitedLog warnings = LimitedLog.ofWarnings(LoggerFactory.getLogger(WebPort.class));
     private final String purpose;
     private final Encryption encryption;
     private final WebHandler handler;
@@ -64,6 +67,12 @@ public final class WebPort implements AutoCloseable {
     private void admit(SocketChannel channel) {
         int limit = DescriptorReserve.shortage(channel, admitted.size()) == null ? MAX_CONNECTIONS : MAX_IN_RESERVE;
         if (admitted.size() >= limit && !closeLongestWaiting()) {
+            warnings.log(
+                    "Refused the connection from {} to the port for {}: all {} connections are busy{}",
+                    String.valueOf(channel.remoteAddress()),
+                    purpose,
+                    limit,
+                    limit == MAX_CONNECTIONS ? "" : ", and file descriptors are short. Raise the limit of open files");
             var unused = channel.close();
             return;
         }

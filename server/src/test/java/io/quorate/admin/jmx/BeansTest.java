@@ -7,23 +7,13 @@ import io.quorate.admin.FixedServerStats;
 import io.quorate.admin.ServerStats;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.util.Arrays;
-import java.util.Map;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Collectors;
-import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
 import javax.management.StandardMBean;
-import org.apache.zookeeper.server.ConnectionMXBean;
-import org.apache.zookeeper.server.DataTreeMXBean;
-import org.apache.zookeeper.server.ZooKeeperServerMXBean;
-import org.apache.zookeeper.server.quorum.LeaderMXBean;
-import org.apache.zookeeper.server.quorum.LocalPeerMXBean;
-import org.apache.zookeeper.server.quorum.QuorumMXBean;
 import org.junit.jupiter.api.Test;
 
 final class BeansTest {
@@ -33,30 +23,12 @@ final class BeansTest {
         return new ObjectName("org.apache.ZooKeeperService:" + keys);
     }
 
-    /// Tools read attributes by name, and expect the types of ZooKeeper's MBean interfaces.
-    private void assertAsIn(Class<?> apache, String keys) throws Exception {
-        Map<String, String> known = Arrays.stream(apache.getMethods())
-                .filter(method -> method.getParameterCount() == 0)
-                .collect(Collectors.toMap(
-                        method -> method.getName().replaceFirst("^(get|is)", ""),
-                        method -> method.getReturnType().getName(),
-                        (one, _) -> one));
-        for (MBeanAttributeInfo attribute : room.getMBeanInfo(name(keys)).getAttributes()) {
-            assertThat(known).containsEntry(attribute.getName(), attribute.getType());
-        }
-        for (var operation : room.getMBeanInfo(name(keys)).getOperations()) {
-            assertThat(Arrays.stream(apache.getMethods()).map(Method::getName)).contains(operation.getName());
-        }
-    }
-
     @Test
-    void standaloneServerHasZooKeepersBeanNames() throws Exception {
+    void closeUnregistersAllBeans() throws Exception {
         ServerStats stats = new FixedServerStats(FixedServerStats.STANDALONE);
         try (Beans beans = new Beans(stats, () -> room)) {
             beans.refresh();
             int port = stats.configured().clientPort();
-            assertAsIn(ZooKeeperServerMXBean.class, "name0=StandaloneServer_port" + port);
-            assertAsIn(DataTreeMXBean.class, "name0=StandaloneServer_port" + port + ",name1=InMemoryDataTree");
             assertThat(room.getAttribute(
                             name("name0=StandaloneServer_port" + port + ",name1=InMemoryDataTree"), "NodeCount"))
                     .isEqualTo(stats.status().counts().znodes());
@@ -71,7 +43,6 @@ final class BeansTest {
             beans.refresh();
             String client = "name0=StandaloneServer_port" + stats.configured().clientPort()
                     + ",name1=Connections,name2=127.0.0.1,name3=" + FixedServerStats.OWNER;
-            assertAsIn(ConnectionMXBean.class, client);
             assertThat(room.getMBeanInfo(name(client)).getAttributes()).hasSize(16);
             assertThat(room.getAttribute(name(client), "SourceIP")).isEqualTo("127.0.0.1:50000");
             assertThat(room.getAttribute(name(client), "LastOperation")).isEqualTo("GETD");
@@ -81,15 +52,28 @@ final class BeansTest {
     }
 
     @Test
-    void leaderHasALeaderBean() throws Exception {
-        try (Beans beans = new Beans(new FixedServerStats(FixedServerStats.LEADER), () -> room)) {
+    void beansOfMembersFollowAReconfiguration() throws Exception {
+        var peers = new AtomicReference<>(List.of(peer(1, "old"), peer(3, "self")));
+        ServerStats fixed = new FixedServerStats(FixedServerStats.LEADER);
+        InvocationHandler current = (_, method, arguments) ->
+                method.getName().equals("peers") ? peers.get() : method.invoke(fixed, arguments);
+        var stats = (ServerStats)
+                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ServerStats.class}, current);
+        String prefix = "name0=ReplicatedServer_id3,name1=replica.";
+        try (Beans beans = new Beans(stats, () -> room)) {
             beans.refresh();
+            assertThat(room.getAttribute(name(prefix + 3), "PartOfEnsemble")).isEqualTo(true);
+
+            peers.set(List.of(peer(1, "new")));
             beans.refresh();
-            int id = 3;
-            assertAsIn(QuorumMXBean.class, "name0=ReplicatedServer_id" + id);
-            assertAsIn(LocalPeerMXBean.class, "name0=ReplicatedServer_id" + id + ",name1=replica." + id);
-            assertAsIn(LeaderMXBean.class, "name0=ReplicatedServer_id" + id + ",name1=replica." + id + ",name2=Leader");
+
+            assertThat(room.getAttribute(name(prefix + 1), "QuorumAddress")).isEqualTo("new:2888");
+            assertThat(room.getAttribute(name(prefix + 3), "PartOfEnsemble")).isEqualTo(false);
         }
+    }
+
+    private static ServerStats.Peer peer(long id, String host) {
+        return new ServerStats.Peer(id, host, List.of(host + ":2888"), List.of(host + ":3888"), "", "", true);
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.quorate.admin.words;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.admin.FixedServerStats;
-import io.quorate.metrics.Sizes;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Status;
@@ -283,12 +282,6 @@ final class FourLetterAnswersTest {
                     .as(word)
                     .startsWith("This ZooKeeper instance is not");
         }
-    }
-
-    @Test
-    void sizesStartWithNone() {
-        assertThat(Sizes.NONE.and(5)).isEqualTo(new Sizes(5, 5, 5));
-        assertThat(Sizes.NONE.and(5).and(9).and(2)).isEqualTo(new Sizes(2, 2, 9));
     }
 
     private static String answer(String word, Status status) {

@@ -2,6 +2,7 @@ package io.quorate.transport.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.CapturedLog;
 import io.quorate.Loopback;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
@@ -260,7 +261,8 @@ final class QuorumPortTest extends QuorumPortFixture {
     @Test
     void anOversizedPacketClosesOnlyItsOwnLink() throws Exception {
         LinkId accepted = connect(DIALED, leadersAddress());
-        try (Socket socket = socketToLeader()) {
+        try (CapturedLog log = new CapturedLog(QuorumPort.class.getName());
+                Socket socket = socketToLeader()) {
             LinkId bad = leaders.next(Event.LearnerConnected.class).link();
             JuteWriter out = new JuteWriter();
             out.writeInt(11);
@@ -268,6 +270,10 @@ final class QuorumPortTest extends QuorumPortFixture {
             out.writeInt(Integer.MAX_VALUE);
             socket.getOutputStream().write(out.toByteArray());
             assertThat(leaders.next(Event.LinkLost.class).link()).isEqualTo(bad);
+            assertThat(log.lines())
+                    .singleElement()
+                    .asString()
+                    .contains("[WARN]", "2147483647 bytes", "2097150", "jute.maxbuffer");
             assertThat(socket.getInputStream().read()).isNegative();
         }
         sendNow(learner, DIALED, LEARNER_INFO);

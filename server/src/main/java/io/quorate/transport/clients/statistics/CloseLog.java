@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Counts closed connections by reason. Logs each reason at most once in ten seconds, since a client can cause
-/// any number of closes. Thread-safe.
+/// any number of closes. A close at a limit is a warning with advice. Thread-safe.
 public final class CloseLog {
     private static final Logger LOG = LoggerFactory.getLogger(CloseLog.class);
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -36,12 +36,13 @@ public final class CloseLog {
         long until = quietUntil.get();
         long now = System.nanoTime();
         if (now - until >= 0 && quietUntil.compareAndSet(until, now + QUIET_NANOS)) {
-            LOG.info(
-                    "Closed the connection from {} because of {} ({} so far): {}",
-                    remote,
-                    reason,
-                    count,
-                    sanitize(detail));
+            String line = "Closed the connection from %s because of %s (%d so far): %s"
+                    .formatted(remote, reason, count, sanitize(detail));
+            if (reason.advice().isEmpty()) {
+                LOG.info("{}", line);
+            } else {
+                LOG.warn("{}. {}", line, reason.advice());
+            }
         }
     }
 

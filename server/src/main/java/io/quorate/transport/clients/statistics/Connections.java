@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param responses the reply sizes in the same period
 /// @param counters further client metrics by name, in display order: `Total`s, `Long`s, `Double`s, and
 ///     `Distribution`s of sizes
+/// @param latency over all operations; an operator can reset it without resetting `latencies`
 public record Connections(
         List<Row> rows,
         long received,
@@ -27,24 +28,38 @@ public record Connections(
         int outstanding,
         Map<OpCode, Distribution> latencies,
         Sizes responses,
-        Map<String, Object> counters) {
+        Map<String, Object> counters,
+        Latency latency) {
     public Connections {
         rows = List.copyOf(rows);
         latencies = Map.copyOf(latencies);
         counters = Collections.unmodifiableMap(new LinkedHashMap<>(counters));
     }
 
+    /// With the latency over all of `latencies`.
+    public Connections(
+            List<Row> rows,
+            long received,
+            long sent,
+            int outstanding,
+            Map<OpCode, Distribution> latencies,
+            Sizes responses,
+            Map<String, Object> counters) {
+        this(
+                rows,
+                received,
+                sent,
+                outstanding,
+                latencies,
+                responses,
+                counters,
+                Latency.of(Distribution.of(latencies.values())));
+    }
+
     private static final long MICROS_PER_MILLI = 1000;
 
     /// The statistics before the client port is open.
     public static final Connections NONE = new Connections(List.of(), 0, 0, 0, Map.of(), Sizes.NONE, Map.of());
-
-    /// Returns the latency over all operations.
-    public Latency latency() {
-        Distribution all = Distribution.of(latencies.values());
-        return new Latency(
-                all.min() / MICROS_PER_MILLI, all.average() / MICROS_PER_MILLI, all.max() / MICROS_PER_MILLI);
-    }
 
     /// Returns the latency of either reads or writes, in microseconds.
     public Distribution latency(boolean ofWrites) {
@@ -58,7 +73,14 @@ public record Connections(
         return op.kind() == OpCode.Kind.WRITE || op == OpCode.CREATE_SESSION;
     }
 
-    public record Latency(long minMillis, double averageMillis, long maxMillis) {}
+    public record Latency(long minMillis, double averageMillis, long maxMillis) {
+        static Latency of(Distribution micros) {
+            return new Latency(
+                    micros.min() / MICROS_PER_MILLI,
+                    micros.average() / MICROS_PER_MILLI,
+                    micros.max() / MICROS_PER_MILLI);
+        }
+    }
 
     /// One connection.
     ///

@@ -69,9 +69,13 @@ public final class LoopTraffic {
         return Objects.requireNonNull(latencies.get(op));
     }
 
-    public void reset() {
+    public void resetPackets() {
         received.reset();
         sent.reset();
+    }
+
+    public void reset() {
+        resetPackets();
         receivedBytes.reset();
         latencies.values().forEach(SingleWriterHistogram::reset);
         failedWrites.values().forEach(SingleWriterCounter::reset);

@@ -4,7 +4,7 @@ import io.quorate.metrics.SingleWriterCounter;
 import io.quorate.metrics.Sizes;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Statistics of reply sizes. One event loop writes them without locking; any thread may read them.
+/// Statistics of sizes, such as those of replies. One thread writes them without locking; any thread may read them.
 public final class SizeStats {
     private static final int NONE = -1;
 

@@ -4,20 +4,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.CapturedLog;
+import io.quorate.Loopback;
 import io.quorate.Opened;
 import io.quorate.harness.Eventually;
+import io.quorate.harness.FrameSocket;
+import io.quorate.harness.Ports;
 import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
 import io.quorate.transport.RawClient;
+import io.quorate.transport.tls.TestKeys;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.security.KeyStore;
 import java.util.List;
+import javax.management.ObjectName;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -176,5 +186,35 @@ final class LimitWarningsTest {
         assertThat(client.isClosedSilently()).isTrue();
 
         assertLogged("[INFO]", "TLS", "secureClientPort");
+    }
+
+    /// Long, because the keys come from a process.
+    @Test
+    @Tag("long")
+    void tlsPortExplainsLargeRequestsAndPlainClients() throws Exception {
+        var _ = TestKeys.store(directory, "server");
+        Path keys = directory.resolve("server.p12");
+        int securePort = Ports.reserve();
+        start("secureClientPort=%d\nssl.clientAuth=none\nssl.keyStore.location=%s\nssl.keyStore.password=%s"
+                .formatted(securePort, keys, TestKeys.PASSWORD));
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(KeyStore.getInstance(keys.toFile(), TestKeys.PASSWORD.toCharArray()));
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(null, trust.getTrustManagers(), null);
+        FrameSocket secure = opened.add(
+                new FrameSocket(tls.getSocketFactory().createSocket("127.0.0.1", securePort), Loopback.TIMEOUT_MILLIS));
+        secure.sendBytes(RawClient.handshake());
+        secure.readFrame();
+
+        secure.sendBytes(RawClient.length(2_000_000));
+        opened.add(new RawClient(securePort)).send(RawClient.handshake());
+
+        assertLogged("[WARN]", "2000000 bytes", "jute.maxbuffer is 1048575");
+        assertLogged("[INFO]", "does not use TLS", "clientPort");
+        ObjectName bean = new ObjectName("org.apache.ZooKeeperService:name0=StandaloneServer_port" + port);
+        Eventually.passes(
+                "JMX has the port",
+                () -> assertThat(ManagementFactory.getPlatformMBeanServer().getAttribute(bean, "SecureClientAddress"))
+                        .isEqualTo("0.0.0.0:" + securePort));
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.CapturedLog;
 import io.quorate.harness.Eventually;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.EventType;
@@ -17,6 +18,7 @@ import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.DisconnectReason;
 import io.quorate.replica.Event;
+import io.quorate.transport.clients.ClientListener;
 import io.quorate.transport.clients.TransportSettings;
 import io.quorate.transport.clients.statistics.Connections;
 import java.util.Arrays;
@@ -281,8 +283,11 @@ final class ClientConversationTest extends ClientPortFixture {
         third.send(RawClient.request(3, PING));
         awaitWaits(2);
         assertThat(mailbox.nextIfAny(20)).isNull();
-        send(first.id, pong(1));
-        assertThat(nextRequest().request()).isEqualTo(new Request.Throttled(OpCode.EXISTS));
+        try (CapturedLog log = new CapturedLog(ClientListener.class.getName())) {
+            send(first.id, pong(1));
+            assertThat(nextRequest().request()).isEqualTo(new Request.Throttled(OpCode.EXISTS));
+            assertThat(log.lines()).singleElement().asString().contains("[WARN]", "throttled_op_wait_time (1 ms)");
+        }
         send(second.id, pong(2));
         assertThat(nextRequest().request()).isEqualTo(PING);
         assertThat(counter("throttled_ops")).isEqualTo(1);

@@ -5,13 +5,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Self-signed certificates for the name `localhost`, without any IP address.
-final class TestKeys {
-    private static final String PASSWORD = "password";
+public final class TestKeys {
+    public static final String PASSWORD = "password";
 
     private TestKeys() {}
 
     /// @return a key store, which also serves as a trust store for its certificate
-    static KeyFile store(Path directory, String name) {
+    public static KeyFile store(Path directory, String name) {
         Path file = directory.resolve(name + ".p12");
         Jdk.tool(
                         "keytool",

@@ -37,7 +37,7 @@ final class Bean implements DynamicMBean {
             Supplier<Object> getter,
             @Nullable Consumer<Object> setter) {}
 
-    private record Operation(Class<?> type, Supplier<@Nullable Object> work) {}
+    private record Operation(Class<?> type, Supplier<? extends @Nullable Object> work) {}
 
     Bean(String description) {
         this.description = description;
@@ -72,15 +72,16 @@ final class Bean implements DynamicMBean {
 
     /// Adds an operation with a result.
     Bean query(String name, Class<?> type, Supplier<Object> work) {
-        operations.put(name, new Operation(type, work::get));
+        operations.put(name, new Operation(type, work));
         return this;
     }
 
     Bean operation(String name, Runnable work) {
-        operations.put(name, new Operation(void.class, () -> {
+        Supplier<@Nullable Object> withoutResult = () -> {
             work.run();
             return null;
-        }));
+        };
+        operations.put(name, new Operation(void.class, withoutResult));
         return this;
     }
 

@@ -13,7 +13,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.ObjLongConsumer;
 import java.util.function.ToLongFunction;
 
@@ -22,7 +21,7 @@ import java.util.function.ToLongFunction;
 public final class ClientCounters {
     private final ClientListener listener;
     private final Collection<ResponseDelivery> loops;
-    private final AtomicReference<LatencyPeriod> period = new AtomicReference<>(LatencyPeriod.WHOLE);
+    private volatile LatencyPeriod period = LatencyPeriod.WHOLE;
     private volatile long authFailuresAtReset;
 
     ClientCounters(ClientListener listener, Collection<ResponseDelivery> loops) {
@@ -42,7 +41,7 @@ public final class ClientCounters {
                 latencies,
                 replySizes(),
                 counters,
-                period.get().latency(Distribution.of(latencies.values())));
+                period.latency(Distribution.of(latencies.values())));
     }
 
     /// The last size is that of the event loop which has delivered last.
@@ -62,25 +61,25 @@ public final class ClientCounters {
         return all;
     }
 
-    void resetTotals() {
+    synchronized void resetTotals() {
         for (ResponseDelivery loop : loops) {
             loop.traffic().reset();
             loop.writer().resetCounters();
         }
-        period.set(LatencyPeriod.WHOLE);
+        period = LatencyPeriod.WHOLE;
     }
 
     public void resetPackets() {
         traffic().forEach(LoopTraffic::resetPackets);
     }
 
-    public void resetLatency() {
-        period.set(LatencyPeriod.after(Distribution.of(latencies().values())));
+    public synchronized void resetLatency() {
+        period = LatencyPeriod.after(Distribution.of(latencies().values()));
     }
 
-    public void resetMaxLatency() {
+    public synchronized void resetMaxLatency() {
         Distribution all = Distribution.of(latencies().values());
-        period.updateAndGet(before -> before.withMaxAfter(all));
+        period = period.withMaxAfter(all);
     }
 
     public void resetAuthFailures() {

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import org.assertj.core.api.SoftAssertions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,20 +72,18 @@ final class ValueSyntaxTest {
             """)
     void everyKeyIsReadAsTheManualSays(String written, String addition) throws Exception {
         List<String> manual = manual();
-        SoftAssertions all = new SoftAssertions();
         for (Key key :
                 KEYS.stream().filter(key -> !key.name().equals(WHITELIST)).toList()) {
             String expected = kept(manual, key).contains(addition) ? written : "plain";
-            all.assertThat(valueOf(key, TestConfigs.values(nameOf(key) + "=" + written)))
+            assertThat(valueOf(key, TestConfigs.values(nameOf(key) + "=" + written)))
                     .as("%s in the file", key.name())
                     .isEqualTo(expected.strip());
             if (!key.is(Key.Trait.FILE_ONLY)) {
-                all.assertThat(valueOf(key, property(key, written)))
+                assertThat(valueOf(key, property(key, written)))
                         .as("%s as a system property", key.name())
                         .isEqualTo(expected);
             }
         }
-        all.assertAll();
     }
 
     @Test

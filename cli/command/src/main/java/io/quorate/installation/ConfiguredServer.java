@@ -6,6 +6,7 @@ import io.quorate.runtime.configuration.ConfigText;
 import io.quorate.runtime.configuration.ConfigWarningKind;
 import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.configuration.ValueSyntax;
 import io.quorate.storage.directory.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -133,6 +134,7 @@ public record ConfiguredServer(
         if (value == null || value.isBlank()) {
             value = flags.properties()
                     .getProperty("zookeeper." + key, flags.properties().getProperty(key));
+            value = value == null ? null : ValueSyntax.read(key, value);
         }
         return value == null || value.isBlank() ? absent : value.strip();
     }

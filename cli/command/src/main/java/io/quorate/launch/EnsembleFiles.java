@@ -3,6 +3,7 @@ package io.quorate.launch;
 import io.quorate.command.CommandException;
 import io.quorate.command.LocalFiles;
 import io.quorate.model.HostPort;
+import io.quorate.runtime.configuration.ValueSyntax;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -102,9 +103,9 @@ record EnsembleFiles(Path directory) {
 
     private static int adminPort(Path config, Properties settings) {
         String port =
-                settings.getProperty("admin.serverPort", DEFAULT_ADMIN_PORT).strip();
-        boolean enabled =
-                !settings.getProperty("admin.enableServer", "true").strip().equals("false");
+                ValueSyntax.read("admin.serverPort", settings.getProperty("admin.serverPort", DEFAULT_ADMIN_PORT));
+        boolean enabled = !ValueSyntax.read("admin.enableServer", settings.getProperty("admin.enableServer", "true"))
+                .equals("false");
         return enabled && !port.equals("0") ? port(config, "admin.serverPort", port) : 0;
     }
 

@@ -103,7 +103,7 @@ final class ConfigurationFindingsTest {
         assertThat(found("minSessionTimeout=2\nsnapCount=50000 # as before\nzookeeper.skipACL=yes\n"))
                 .hasSize(3)
                 .anySatisfy(like("WARNING zoo.cfg: minSessionTimeout=2 is in milliseconds*"))
-                .anySatisfy(like("*snapCount=50000 # as before cannot be used*"))
+                .anySatisfy(like("*snapCount=50000 # as before is read as 50000*"))
                 .anySatisfy(like("*remove the prefix and write skipACL*"));
     }
 

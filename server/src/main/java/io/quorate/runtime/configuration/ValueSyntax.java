@@ -9,8 +9,13 @@ import java.util.function.Consumer;
 ///
 /// ZooKeeper removes only the blanks, and only in the file. With quotes or a comment, it does not start, or silently
 /// does something else than the line says.
-final class ValueSyntax {
+public final class ValueSyntax {
     private ValueSyntax() {}
+
+    /// The value as a server reads it, for tools that leave the warnings to the server.
+    public static String read(String name, String written) {
+        return read(name, written, ignored -> {});
+    }
 
     /// @param name the key as it is written, with or without the prefix `zookeeper.`
     /// @param written the value, with any blanks

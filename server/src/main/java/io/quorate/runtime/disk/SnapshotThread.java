@@ -169,7 +169,8 @@ public final class SnapshotThread {
     public void stop(Duration timeout) throws InterruptedException {
         executor.shutdown();
         if (!executor.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-            LOG.warn("Stopping before the snapshot or the purge is done. To copy this server's data, copy the logs too");
+            LOG.warn(
+                    "Stopping before the snapshot or the purge is done. To copy this server's data, copy the logs too");
             executor.shutdownNow();
         }
     }

@@ -21,7 +21,6 @@ import io.quorate.transport.RawClient;
 import io.quorate.transport.RawPeer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.HashMap;

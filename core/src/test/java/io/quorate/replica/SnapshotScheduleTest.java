@@ -59,10 +59,8 @@ class SnapshotScheduleTest {
 
     @Test
     void aSnapshotIsDueAtOnceAfterAStartThatHasReplayedTxns() {
-        assertThat(firstDue(schedule(new SnapshotLimits(1000, 0), 1)))
-                .isEqualTo(1);
-        assertThat(firstDue(schedule(new SnapshotLimits(1000, 0), 0)))
-                .isBetween(500, 1000);
+        assertThat(firstDue(schedule(new SnapshotLimits(1000, 0), 1))).isEqualTo(1);
+        assertThat(firstDue(schedule(new SnapshotLimits(1000, 0), 0))).isBetween(500, 1000);
     }
 
     @Test

@@ -39,8 +39,7 @@ public final class SnapshotSchedule {
     private final Timer pause = new Timer(Timeout.SNAPSHOT_PAUSE);
 
     /// @param zxid and `znodes` describe the tree at startup
-    public SnapshotSchedule(
-            SnapshotLimits limits, Zxid zxid, int znodes, long replayedTxns, SplittableRandom random) {
+    public SnapshotSchedule(SnapshotLimits limits, Zxid zxid, int znodes, long replayedTxns, SplittableRandom random) {
         this.limits = limits;
         this.random = random;
         isRequested = replayedTxns > 0;

@@ -95,7 +95,8 @@ final class ServerCommandLineTest extends OnTestbed {
     @ParameterizedTest
     @CsvSource({"usr/bin, ''", "usr/bin, usr", "usr/local/bin, ''", "manager/shims, ''"})
     void aProgramThatForwardsToAJavaIsNotTakenForOne(String directory, String javaHome) throws IOException {
-        Files.writeString(file("bin/java"), """
+        Files.writeString(
+                file("bin/java"), """
                 #!/bin/sh
                 case $* in
                   *-version) printf '    java.home = %s\\nopenjdk version "25.0.1"\\n' '$HERE' >&2 ;;

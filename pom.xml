@@ -43,7 +43,9 @@
   <!-- All versions are pinned here. -->
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
+    <!-- The time of the files in jars and archives. A constant, so that a commit does not change them all; a release
+         sets the time of its commit. This one is early enough to mean nothing, and a zip file can still hold it. -->
+    <project.build.outputTimestamp>1980-02-01T00:00:00Z</project.build.outputTimestamp>
     <!-- The JDK that builds and tests, and the release of main code; shipped modules set an older one. -->
     <java.build>25</java.build>
     <java.release>25</java.release>

@@ -164,6 +164,41 @@
   </build>
 
   <profiles>
+    <!-- The date of the version line. The build needs neither a repository nor Git. -->
+    <profile>
+      <id>commit</id>
+      <activation>
+        <file>
+          <exists>${basedir}/../.git</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>commit</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <exportAntProperties>true</exportAntProperties>
+                  <target>
+                    <exec executable="git" dir="${project.basedir}/.." failifexecutionfails="false"
+                          outputproperty="git.time" errorproperty="git.error">
+                      <arg line="log -1 --no-show-signature --format=%ct"/>
+                    </exec>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- A build without tests does not need these modules. -->
     <profile>
       <id>test-modules</id>

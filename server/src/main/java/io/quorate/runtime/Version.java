@@ -3,6 +3,7 @@ package io.quorate.runtime;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Properties;
@@ -10,7 +11,7 @@ import java.util.Properties;
 /// The version of this build.
 ///
 /// @param number such as `0.1.0`
-/// @param builtAt the timestamp of the sources
+/// @param builtAt the time of the commit; 1980-02-01 if the sources did not come from Git
 public record Version(String number, Instant builtAt) {
     /// The ZooKeeper release with which this server is compatible. Tools expect the version line to start with it.
     public static final String ZOOKEEPER_VERSION = "3.9.6";
@@ -19,10 +20,23 @@ public record Version(String number, Instant builtAt) {
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     public static Version current() {
-        Properties properties = Resources.properties(Version.class, "build.properties");
-        return new Version(
-                Objects.requireNonNull(properties.getProperty("version")),
-                Instant.parse(Objects.requireNonNull(properties.getProperty("time"))));
+        return of(Resources.properties(Version.class, "build.properties"));
+    }
+
+    static Version of(Properties build) {
+        return new Version(Objects.requireNonNull(build.getProperty("version")), time(build));
+    }
+
+    /// A value that the build could not fill in is empty, or still a placeholder. Sources from an archive may have
+    /// been added to another repository, whose commits are not ours: so the archive comes first.
+    private static Instant time(Properties build) {
+        for (String key : List.of("archive", "checkout", "time")) {
+            String seconds = build.getProperty(key, "");
+            if (seconds.matches("\\d+")) {
+                return Instant.ofEpochSecond(Long.parseLong(seconds));
+            }
+        }
+        return Instant.parse(Objects.requireNonNull(build.getProperty("time")));
     }
 
     /// The version line of the four-letter words.

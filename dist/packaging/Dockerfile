@@ -23,7 +23,8 @@ ENV ZOOCFGDIR=/conf ZOO_CONF_DIR=/conf ZOO_DATA_DIR=/data ZOO_DATA_LOG_DIR=/data
     ZOO_TICK_TIME=2000 ZOO_INIT_LIMIT=05 ZOO_SYNC_LIMIT=02 ZOO_MAX_CLIENT_CNXNS=60 \
     ZOO_AUTOPURGE_PURGEINTERVAL=0 ZOO_AUTOPURGE_SNAPRETAINCOUNT=3 ZOO_STANDALONE_ENABLED=true ZOO_ADMINSERVER_ENABLED=true
 # The rest of the memory is for buffers, threads and code.
-ENV ZK_SERVER_HEAP=60% JAVA_HOME=/opt/quorate/runtime PATH=/opt/quorate/bin:/opt/quorate/runtime/bin:$PATH
+ENV ZK_SERVER_HEAP=60% JAVA_HOME=/opt/quorate/runtime \
+    PATH=/opt/quorate/bin:/usr/local/lib/before-java:/opt/quorate/runtime/bin:$PATH
 
 # With 0, as in a release, the entry point gives the volumes to the server's user and becomes that user. Numeric, so
 # that runAsNonRoot can be verified. Before a RUN, or Buildah takes USER from its cache when this changes.

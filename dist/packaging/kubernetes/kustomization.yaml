@@ -12,7 +12,7 @@ configMapGenerator:
       # Always the same name: servers reload a changed file, so the pods need not be replaced.
       disableNameSuffixHash: true
 images:
-  # Your registry, with the image of the Dockerfile.
+  # For an image of your own, change newName and newTag.
   - name: quorate
     newName: quorate
     newTag: latest

@@ -105,6 +105,8 @@ spec:
               fi
               flags+=("-Dzookeeper.advertisedClientHost=$(hostname -f)")
               flags+=(-Dzookeeper.joinAs=participant)
+              # /tmp is on the data volume. A collection must not wait for it to write the JVM's counters or a GC log.
+              flags+=(-XX:+PerfDisableSharedMem -Xlog:async)
               export SERVER_JVMFLAGS="${flags[*]} $SERVER_JVMFLAGS" USER=quorate
               unset QUORATE_SERVER_OPTIONS
               exec /opt/quorate/bin/zkServer.sh start-foreground /conf/zoo.cfg

@@ -6,6 +6,9 @@
 replicaCount: null
 # Set this when you raise replicas from 1, and keep it: the volumes of such a release have other names.
 grownFromOne: false
+# Only in this chart: the servers publish no client addresses, with which Curator 5.5 and older would lose a chroot.
+# Choose at installation. You then cannot change replicas, or have observers.
+unlistedClientPorts: false
 # Replaces "quorate" in the names.
 nameOverride: ""
 # For the connect string in the notes.

@@ -53,6 +53,9 @@
 {{- /* The StatefulSets. */}}
 {{- $replicas := $v.replicaCount | default $v.replicas | int }}
 {{- if not (has (int $v.replicas) (list 3 $replicas)) }}{{ fail "replicas and replicaCount differ. Set only one." }}{{ end }}
+{{- if and $v.unlistedClientPorts (or $v.observers.replicaCount $v.grownFromOne) }}
+  {{- fail "With unlistedClientPorts, no server can join the ensemble. Remove observers.replicaCount and grownFromOne." }}
+{{- end }}
 {{- $sets := list (dict "name" $name "headless" ($v.service.headless.servicenameOverride | default (print $name "-servers")) "first" 1 "count" $replicas "votes" true) }}
 {{- with $v.observers.replicaCount }}
   {{- $sets = append $sets (dict "name" (print $name "-observers") "headless" (print $name "-observers-servers") "first" 101 "count" (int .) "votes" false) }}
@@ -83,6 +86,8 @@
 
 {{- $image := $v.image.repository }}
 {{- if regexMatch "bitnami[a-z]*/zookeeper$" $image }}{{ fail (printf "image.repository is %s. Name Quorate's image." $image) }}{{ end }}
+{{- /* A registry in the values replaces the one to which a release was published. */}}
+{{- if and (or $global.imageRegistry $v.image.registry) (eq $image (index .Chart.Annotations "publishedImage")) }}{{ $image = "quorate" }}{{ end }}
 {{- if not (regexMatch "^([^/]*[.:][^/]*|localhost)/" $image) }}
   {{- $image = list ($global.imageRegistry | default $v.image.registry) $image | compact | join "/" }}
 {{- end }}

@@ -12,13 +12,23 @@ dataDir=/data
 {{- with .dataLogDir }}
 dataLogDir={{ . }}
 {{- end }}
+{{- if .unlistedClientPorts }}
+
+# Without client ports in the members' lines, Curator keeps its connect string, and so its chroot.
+{{- range $name, $port := .ports }}
+{{ or $.tls.clientSecret (eq $name "tls") | empty | ternary "clientPort" "secureClientPort" }}={{ $port }}
+{{- end }}
+{{- else }}
 
 # For a server with an empty volume. The members in force are kept on each volume, with full names for clients.
 # List servers 6 and 7 as observers, or four new ones would be a quorum. They join as voters.
+{{- end }}
 {{- range $set := .sets }}
 {{- range .ids }}
 server.{{ . }}={{ $set.name }}-{{ . }}.{{ $set.headless }}:{{ $.containerPorts.follower }}:{{ $.containerPorts.election }}
+{{- if not $.unlistedClientPorts }}
 {{- if gt (int .) 5 }}:observer{{ end }};{{ if $.tls.clientSecret }};{{ end }}{{ $.ports.client | default "" }}{{ with $.ports.tls }};{{ . }}{{ end }}
+{{- end }}
 {{- end }}
 {{- end }}
 reconfigEnabled=true
@@ -27,8 +37,10 @@ reconfigDirectory=/data
 # Backups and observers need the quorum port.
 standaloneEnabled=false
 {{- else }}
+{{- if not .unlistedClientPorts }}
 # Further servers join when their pods start, and leave when they stop.
 permanentServers=1,2,3
+{{- end }}
 # Kubernetes replaces a pod even while another one is down.
 stopKeepsQuorum=true
 {{- if .grownFromOne }}

@@ -3,6 +3,13 @@
 {{- /* Only Helm itself can look into the cluster. Without these checks, the update is rejected or stops at the first pod. */}}
 {{- with lookup "v1" "ConfigMap" .Release.Namespace $v.name | dig "data" "zoo.cfg" "" }}
   {{- $former := . }}
+  {{- if ne (regexMatch "\n(secureC|c)lientPort=" $former) $v.unlistedClientPorts }}
+    {{- fail "You cannot change unlistedClientPorts while the ensemble runs. Keep the value as it was, or restore a backup into a new release." }}
+  {{- end }}
+  {{- $members := "(?m)^(server\\..*|clientPort|secureClientPort)=.*" }}
+  {{- if and $v.unlistedClientPorts (ne (regexFindAll $members $former -1 | toJson) (regexFindAll $members $zooCfg -1 | toJson)) }}
+    {{- fail "With unlistedClientPorts, you cannot change replicas or ports. Keep the values as they were, or restore a backup into a new release." }}
+  {{- end }}
   {{- if contains "\nserver.2=" $former }}
     {{- if $v.single }}{{ fail "You cannot go back to one server. Keep the values as they were, or restore a backup into a new release." }}{{ end }}
   {{- else if not (or $v.single $v.grownFromOne) }}

@@ -8,6 +8,8 @@
 {{- end }}
 {{- range $set := $v.sets }}
 {{- $label := dict "app.kubernetes.io/name" .name }}
+{{- /* Kubernetes rejects a change of the selector, and so of the number of members that cannot join or leave. */}}
+{{- $selector := merge dict $label ($v.unlistedClientPorts | ternary (dict "fixed-members" (toString .count)) dict) }}
 {{- $claims := list }}
 ---
 apiVersion: apps/v1
@@ -24,12 +26,12 @@ spec:
   {{- include "quorate.fields" (list 2 (pick $v "minReadySeconds" "updateStrategy" "revisionHistoryLimit")) }}
   selector:
     matchLabels:
-      {{- toYaml $label | nindent 6 }}
+      {{- toYaml $selector | nindent 6 }}
   template:
     metadata:
       {{- /* Not of the whole zoo.cfg: another number of servers must restart none. */}}
       {{- $checksum := dict "checksum/config" (list $v.keys $v.passwords $v.tls.client.stores $v.tls.quorum.stores | toJson | sha256sum) }}
-      {{- include "quorate.fields" (list 6 (dict "labels" (merge dict $label $v.podLabels $v.commonLabels) "annotations" (merge dict ($v.podAnnotations | default dict) $checksum))) }}
+      {{- include "quorate.fields" (list 6 (dict "labels" (merge dict $selector $v.podLabels $v.commonLabels) "annotations" (merge dict ($v.podAnnotations | default dict) $checksum))) }}
     spec:
       {{- include "quorate.pod" $v | nindent 6 }}
         {{- range $volumes }}
@@ -130,12 +132,14 @@ spec:
               flags+=("-Djava.security.auth.login.config=$JAAS_FILE")
               {{- end }}
               {{- /* The certificate in tls.clientSecret may lack the full names. */}}
-              {{- if not $v.tls.clientSecret }}
+              {{- if not (or $v.tls.clientSecret $v.unlistedClientPorts) }}
               flags+=("-Dzookeeper.advertisedClientHost=$(hostname -f)")
               {{- end }}
-              {{- if not (and .votes $v.single) }}
+              {{- if not (or (and .votes $v.single) $v.unlistedClientPorts) }}
               flags+=(-Dzookeeper.joinAs={{ .votes | ternary (empty $v.grownFromOne | ternary "participant" "member") "observer" }})
               {{- end }}
+              # /tmp is on the data volume. A collection must not wait for it to write the JVM's counters or a GC log.
+              flags+=(-XX:+PerfDisableSharedMem -Xlog:async)
               {{- with $v.logLevel }}
               flags+=(-Dzookeeper.console.threshold={{ . }})
               {{- end }}

@@ -13,6 +13,7 @@ nothing set:
   then: |
     grep -x 1 /data/myid
     grep -x initLimit=5 /conf/zoo.cfg
+    ls /tmp/hsperfdata_*/1
     curl -sf server:8080/commands/ruok
     curl -sf localhost:8080/console/
     curl -s -H 'Host: localhost' server:8080/console/ | grep 'Only localhost'
@@ -182,6 +183,10 @@ Bitnami with authentication, as its chart starts it:
     /opt/bitnami/scripts/zookeeper/healthcheck.sh
     while [ -e /bitnami/zookeeper/data/restrictRoot ]; do sleep 0.2; done
     zkCli.sh getAcl / | grep sasl
+    # /tmp is on the disk of the data, so the JVM maps no file there.
+    test "$(grep -c hsperfdata /proc/1/maps)" = 0
+    grep -xz -e -Xlog:async /proc/1/cmdline
+    jps | grep -x '1 QuorumPeerMain'
 
 Confluent with JMX, a GC log and SASL:
   quick: true

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.quorate.harness.Command;
 import io.quorate.model.ServerId;
 import io.quorate.runtime.configuration.ConfigReader;
+import io.quorate.runtime.configuration.SelfManagement;
 import io.quorate.runtime.configuration.ServerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.security.auth.login.Configuration;
@@ -166,6 +168,37 @@ final class ChartTest {
         assertThat(documents.toString()).contains("joinAs=member");
     }
 
+    /// Old Curator keeps its connect string, and so its chroot, only if no member has a client address.
+    @Test
+    void unlistedClientPortsAreOpenButNoServerPublishesThem(@TempDir Path data) throws Exception {
+        ServerConfig config = config(render("a", "unlistedClientPorts=true,replicas=7"), 7, data);
+
+        assertThat(config.membership().ensemble().members().values())
+                .hasSize(7)
+                .allMatch(member -> member.votes() && !member.hasClientAddress());
+        assertThat(config.selfManagement()).isEqualTo(new SelfManagement(true, Set.of(), null));
+        assertThat(config.clients().port()).isEqualTo(2181);
+
+        config = config(render("a", "unlistedClientPorts=true,tls.clientSecret=c"), 1, data);
+        assertThat(config.clients().port()).isNegative();
+        assertThat(Objects.requireNonNull(config.clientTls()).port()).isEqualTo(2281);
+        assertThat(zooCfg(render("a", "unlistedClientPorts=true,tls.client.enabled=true,tls.client.existingSecret=c"))
+                        .lines())
+                .contains("clientPort=2181", "secureClientPort=3181");
+    }
+
+    /// Kubernetes rejects a change of the selector, also where a tool only renders the chart.
+    @Test
+    void unlistedClientPortsFixTheNumberOfServers() throws IOException {
+        List<Map<String, String>> selectors = new ArrayList<>();
+        for (String values : List.of("replicas=3", "unlistedClientPorts=true", "unlistedClientPorts=true,replicas=7")) {
+            var spec = servers(render("a", values)).getSpec();
+            selectors.add(spec.getSelector().getMatchLabels());
+            assertThat(spec.getTemplate().getMetadata().getLabels()).containsAllEntriesOf(selectors.getLast());
+        }
+        assertThat(selectors).doesNotHaveDuplicates();
+    }
+
     /// Each value has a text of its own, which begins with `my-`.
     @Test
     void theUsualValuesReachValidObjectsOfASubchart(@TempDir Path parent) throws IOException {
@@ -268,6 +301,8 @@ final class ChartTest {
                 "networkPolicy.allowExternal=false",
                 "persistence.existingClaim=c",
                 "heapSize=4096",
+                "unlistedClientPorts=true,observers.replicaCount=1",
+                "unlistedClientPorts=true,grownFromOne=true",
                 "config.dataDir=/x",
                 "backup.maintenance=true")) {
             Command.Outcome outcome = helm("a", value);

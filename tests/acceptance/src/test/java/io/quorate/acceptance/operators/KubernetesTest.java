@@ -159,6 +159,12 @@ final class KubernetesTest {
                 .isLessThan(60);
     }
 
+    /// A collection writes to the file of the JVM's counters and to a GC log while all threads stand still.
+    @Test
+    void theJvmDoesNotWaitForTheDataVolume() {
+        assertThat(container().getCommand().getLast()).contains("-XX:+PerfDisableSharedMem", "-Xlog:async");
+    }
+
     @Test
     void whatIsMountedExists() {
         List<String> volumes = Stream.concat(

@@ -18,6 +18,8 @@
     </license>
   </licenses>
 
+  <!-- A release has its url, developers and scm here: dist/publisher.sh takes them from the repository that builds. -->
+
   <modules>
     <module>tests/harness</module>
     <module>tests/oracle</module>

@@ -102,7 +102,7 @@ final class PackagesTest extends OnTestbed {
                 Archive.TARGET.resolve("java-clients/agent/jmx_prometheus_javaagent-1.0.1.jar"),
                 testbed.directory().resolve("a.jar"));
         Files.writeString(testbed.directory().resolve("rules.yml"), "rules: [{pattern: '.*'}]");
-        testbed.start(Flavor.withTestJvmFlags(Command.of(quorate, "server", "" + port, "observed"))
+        Background server = testbed.start(Flavor.withTestJvmFlags(Command.of(quorate, "server", "" + port, "observed"))
                         .with("JAVA_HOME", "")
                         .with("JMXPORT", "" + jmx)
                         .with("JMXHOSTNAME", "127.0.0.1")
@@ -112,6 +112,10 @@ final class PackagesTest extends OnTestbed {
                         -Dcom.sun.management.jmxremote.host=127.0.0.1 -Dzookeeper.admin.enableServer=false
                         """.formatted(metrics)))
                 .awaitServing(port);
+        assertThat(Path.of("/proc/" + server.process().pid() + "/maps"))
+                .as("no native library is extracted to /tmp, which may be on the data volume")
+                .content()
+                .contains("/runtime/lib/libnetty_transport_native_epoll_");
         Eventually.passes(
                 "the beans are exported",
                 () -> assertThat(Http.page(metrics, "/metrics")).contains("ZooKeeperService"));

@@ -26,8 +26,13 @@ final class ReleaseTest extends OnTestbed {
     void createCheckout() throws IOException {
         Files.createDirectories(root().resolve("dist/src/main/bin"));
         Files.createDirectories(root().resolve(CHART).getParent());
-        for (String file :
-                List.of("quorate", "dist/build.sh", "dist/pack.sh", "dist/release", "dist/src/main/bin/java.sh")) {
+        for (String file : List.of(
+                "quorate",
+                "dist/build.sh",
+                "dist/pack.sh",
+                "dist/publisher.sh",
+                "dist/release",
+                "dist/src/main/bin/java.sh")) {
             Files.copy(Archive.CHECKOUT.resolve(file), root().resolve(file));
         }
         Files.writeString(root().resolve("pom.xml"), "<project>\n  <version>1.2.3</version>\n</project>\n");
@@ -35,9 +40,13 @@ final class ReleaseTest extends OnTestbed {
         Files.writeString(root().resolve("CHANGELOG.md"), "# Changes\n\n## 1.2.3 (unreleased)\n");
     }
 
-    /// Runs a line of the shell in the checkout, without the user's settings of Git.
+    /// Runs a line of the shell in the checkout, without the user's settings of Git, and without a publisher.
     private Outcome run(String line) {
-        return Command.of("bash", "-ec", "unset \"${!GIT_@}\"; cd \"$0\"; " + line, root().toString())
+        return Command.of(
+                        "bash",
+                        "-ec",
+                        "unset \"${!GIT_@}\" \"${!GITHUB_@}\" \"${!QUORATE_@}\"; cd \"$0\"; " + line,
+                        root().toString())
                 .with("HOME", testbed.directory().toString())
                 .with("XDG_CONFIG_HOME", "")
                 .in(testbed.directory())
@@ -93,8 +102,22 @@ final class ReleaseTest extends OnTestbed {
     }
 
     @Test
+    void filesAreAddedOnlyToACompleteReleaseOfTheSameCommit() {
+        commit();
+        assertThat(refusal("--add")).contains("--add needs the files of a release");
+        String add = "; sha256sum BUILDINFO a >SHA256SUMS; %s; ../../quorate release --add";
+        String first = "mkdir -p target/release; cd target/release; touch a; echo commit: %s >BUILDINFO";
+        assertThat(run(first.formatted("abc") + add.formatted("true")).err()).contains("Run: git checkout abc");
+        first = first.formatted("$(git rev-parse HEAD)");
+        assertThat(run(first + add.formatted("rm a")).err()).contains("are missing or damaged");
+        assertThat(run(first + add.formatted("touch quorate-1.2.3-with-java-linux-$(uname -m).tar.gz"))
+                        .err())
+                .contains("already has the files for linux-");
+    }
+
+    @Test
     void wrongOptionsAreExplained() {
-        assertThat(refusal("--all")).contains("takes --tag TAG and --no-image, but not --all");
+        assertThat(refusal("--all")).contains("takes --tag TAG, --no-image and --add, but not --all");
         assertThat(refusal("--tag")).contains("such as v1.2.3");
         assertThat(run("./quorate release --help").succeeded()).startsWith("quorate release ");
     }

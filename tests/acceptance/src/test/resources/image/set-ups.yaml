@@ -186,7 +186,7 @@ Bitnami with authentication, as its chart starts it:
     # /tmp is on the disk of the data, so the JVM maps no file there.
     test "$(grep -c hsperfdata /proc/1/maps)" = 0
     grep -xz -e -Xlog:async /proc/1/cmdline
-    jps | grep -x '1 QuorumPeerMain'
+    test "$(jps | grep Main)" = '1 QuorumPeerMain'
 
 Confluent with JMX, a GC log and SASL:
   quick: true

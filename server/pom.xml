@@ -164,7 +164,8 @@
   </build>
 
   <profiles>
-    <!-- The date of the version line. The build needs neither a repository nor Git. -->
+    <!-- The date of the version line where the server is a library; the command has that of the last commit of all.
+         Other commits must not change this jar, or each would recompile the modules that use it. -->
     <profile>
       <id>commit</id>
       <activation>
@@ -189,7 +190,7 @@
                   <target>
                     <exec executable="git" dir="${project.basedir}/.." failifexecutionfails="false"
                           outputproperty="git.time" errorproperty="git.error">
-                      <arg line="log -1 --no-show-signature --format=%ct"/>
+                      <arg line="log -1 --no-show-signature --format=%ct -- pom.xml core sasl server"/>
                     </exec>
                   </target>
                 </configuration>

@@ -104,7 +104,7 @@
   </build>
 
   <profiles>
-    <!-- The commit that `quorate version` prints. The build needs neither a repository nor Git. -->
+    <!-- The commit that `quorate version` prints, and its time. The build needs neither a repository nor Git. -->
     <profile>
       <id>commit</id>
       <activation>
@@ -130,6 +130,10 @@
                     <exec executable="git" dir="${project.basedir}/../.." failifexecutionfails="false"
                           outputproperty="git.commit" errorproperty="git.error">
                       <arg line="describe --always --dirty --abbrev=12 --exclude=*"/>
+                    </exec>
+                    <exec executable="git" dir="${project.basedir}/../.." failifexecutionfails="false"
+                          outputproperty="git.time" errorproperty="git.error">
+                      <arg line="log -1 --no-show-signature --format=%ct"/>
                     </exec>
                   </target>
                 </configuration>

@@ -16,11 +16,19 @@ public record Version(String number, Instant builtAt) {
     /// The ZooKeeper release with which this server is compatible. Tools expect the version line to start with it.
     public static final String ZOOKEEPER_VERSION = "3.9.6";
 
+    private static final String COMMAND_FILE = "commit.properties";
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     public static Version current() {
-        return of(Resources.properties(Version.class, "build.properties"));
+        Properties build = Resources.properties(Version.class, "build.properties");
+        // The command's jar names the last commit of a checkout. This jar has only the last that changed the server.
+        if (Resources.find(Version.class, COMMAND_FILE) != null) {
+            build.put(
+                    "checkout",
+                    Resources.properties(Version.class, COMMAND_FILE).getProperty("checkoutTime", ""));
+        }
+        return of(build);
     }
 
     static Version of(Properties build) {

@@ -33,8 +33,18 @@ final class VersionTest {
             assertThat(seconds).isEqualTo(archived);
         } else if (Files.exists(Path.of("../.git"))) {
             // Not only the last commit: there may be new ones since the build.
-            Command log = Command.of("git", "log", "--no-show-signature", "--max-count=50", "--format=%ct");
-            assertThat(log.run().succeeded().lines()).contains(seconds);
+            Command log = Command.of(
+                    "git",
+                    "log",
+                    "--no-show-signature",
+                    "--max-count=50",
+                    "--format=%ct",
+                    "--",
+                    ":/pom.xml",
+                    ":/core",
+                    ":/sasl",
+                    ":/server");
+            assertThat(log.in(Path.of("target")).run().succeeded().lines()).contains(seconds);
         } else {
             assertThat(builtAt).hasToString("1980-02-01T00:00:00Z");
         }

@@ -133,7 +133,7 @@ final class PublisherTest extends OnTestbed {
     void onlyACompleteRepositoryIsSignedForCentral() throws IOException {
         // The path of the agent's socket must be short.
         String output = run("""
-                export GNUPGHOME=$(mktemp -d /tmp/gpg.XXXXXX)
+                export GNUPGHOME=$(TMPDIR=/tmp mktemp -d)
                 trap 'gpgconf --kill gpg-agent; rm -rf "$GNUPGHOME"' EXIT
                 gpg -q --batch --passphrase '' --quick-generate-key ada@example.com ed25519
                 sign() { tar -czf m.tar.gz m; "$0/dist/packaging/sign-for-central" m.tar.gz "$1" b.tar.gz 2>&1 || true; }

@@ -11,6 +11,14 @@ die() {
   exit 1
 }
 
+# For progress: Debian's awk otherwise waits until its input buffer is full.
+live_awk() {
+  case $(awk -W version 2>&1 </dev/null) in
+    mawk*) awk -W interactive "$@" ;;
+    *) awk "$@" ;;
+  esac
+}
+
 project_version() {
   sed -n 's#^  <version>\(.*\)</version>#\1#p' "$root/pom.xml"
 }
@@ -137,7 +145,7 @@ build_modules() {
   : >"$directory/started"
   say "Building ${modules//,/ and }. The first time, Maven downloads libraries ..."
   maven -T 2 -pl "$modules" -am -Dquick -Dmaven.test.skip=true "$@" "$phase" 2>&1 | tee "$directory/build.log" |
-    awk '/^\[INFO\] Building Quorate :: / { total = $NF; sub(/.*\//, "", total); printf "  [%d/%s %s\n", ++n + 1, total, $5; fflush() }' >&2
+    live_awk '/^\[INFO\] Building Quorate :: / { total = $NF; sub(/.*\//, "", total); printf "  [%d/%s %s\n", ++n + 1, total, $5; fflush() }' >&2
   if [ "${PIPESTATUS[0]}" != 0 ]; then
     maven_errors "$directory/build.log"
     die "The build failed; Maven's output is in $directory/build.log."

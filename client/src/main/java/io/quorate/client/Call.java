@@ -32,6 +32,13 @@ record Call(Request request, @Nullable String path, CompletableFuture<Response> 
     }
 
     void fail(Failure failure, @Nullable String detail) {
-        answer.completeExceptionally(RequestException.of(failure, path, detail));
+        // The call is in no queue any more, so nothing else would complete it.
+        while (!answer.isDone()) {
+            try {
+                answer.completeExceptionally(RequestException.of(failure, path, detail));
+            } catch (OutOfMemoryError ignored) {
+                Daemons.pauseForMemory();
+            }
+        }
     }
 }

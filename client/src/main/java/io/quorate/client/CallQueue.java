@@ -205,7 +205,9 @@ final class CallQueue {
         } finally {
             lock.unlock();
         }
-        lost.forEach(call -> call.lost(why));
+        for (int i = 0; i < lost.size(); i++) {
+            lost.get(i).lost(why);
+        }
     }
 
     /// No server could be reached.
@@ -238,6 +240,8 @@ final class CallQueue {
         } finally {
             lock.unlock();
         }
-        lost.forEach(call -> call.fail(failure, why));
+        for (int i = 0; i < lost.size(); i++) {
+            lost.get(i).fail(failure, why);
+        }
     }
 }

@@ -1,19 +1,64 @@
 package io.quorate.client;
 
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the callbacks of an application. Each running one has a thread, so one that blocks delays no other.
 final class Callbacks {
-    private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.factory("coordinator-callback"));
+    private static final String NAME = "coordinator-callback";
+
+    /// Starting thousands of platform threads takes seconds, which a holder that has lost its lease does not have. But
+    /// virtual threads can wait for the application's own, so they are only for the callbacks beyond this number.
+    private static final int MAX_PLATFORM_THREADS = 64;
+
+    private static final long KEEP_ALIVE_SECONDS = 60;
+
+    private final ExecutorService threads = new ThreadPoolExecutor(
+            0,
+            VirtualThreads.FACTORY == null ? Integer.MAX_VALUE : MAX_PLATFORM_THREADS,
+            KEEP_ALIVE_SECONDS,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            Daemons.factory(NAME));
+
+    private final Executor later;
 
     /// The callbacks for lost leases that have not returned, each with its thread once it runs.
     private final Set<LossCallback> losses = ConcurrentHashMap.newKeySet();
+
+    /// @param later runs a task after a short pause
+    Callbacks(Executor later) {
+        this.later = later;
+    }
+
+    /// The client also runs on Java 11, so it uses reflection.
+    private static final class VirtualThreads {
+        /// Before this release, a few callbacks that block in a `synchronized` method would stop all others.
+        private static final int MIN_JAVA = 24;
+
+        static final @Nullable ThreadFactory FACTORY = Runtime.version().feature() < MIN_JAVA ? null : factory();
+
+        private static @Nullable ThreadFactory factory() {
+            try {
+                Class<?> type = Class.forName("java.lang.Thread$Builder");
+                Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
+                builder = type.getMethod("name", String.class).invoke(builder, NAME);
+                return (ThreadFactory) type.getMethod("factory").invoke(builder);
+            } catch (ReflectiveOperationException ignored) {
+                return null;
+            }
+        }
+    }
 
     private final class LossCallback implements Runnable {
         private final Runnable callback;
@@ -39,10 +84,21 @@ final class Callbacks {
     /// An exception goes to the thread's handler for uncaught ones.
     void run(Runnable callback) {
         try {
+            start(callback);
+        } catch (OutOfMemoryError ignored) {
+            // The process has reached its limit of threads, until other callbacks return.
+            later.execute(() -> run(callback));
+        }
+    }
+
+    private void start(Runnable callback) {
+        try {
             threads.execute(callback);
         } catch (RejectedExecutionException ignored) {
-            // The callback was added after the coordinator was closed.
-            Daemons.start("coordinator-callback", callback);
+            // All platform threads are busy, or the coordinator is closed.
+            Objects.requireNonNullElse(VirtualThreads.FACTORY, Daemons.factory(NAME))
+                    .newThread(callback)
+                    .start();
         }
     }
 

@@ -56,7 +56,7 @@ final class Connector {
                     host.onConnected(address);
                 }
                 cutShort = false;
-                servers.answered();
+                servers.answered(server);
                 return opened;
             }
             if (!session.isOpen()) {

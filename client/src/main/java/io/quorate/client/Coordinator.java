@@ -21,12 +21,14 @@ import java.util.function.Consumer;
 /// try (Coordinator c = Coordinator.connect("zk1:2181,zk2:2181/app");
 ///         Lease lease = c.lock("/locks/report").acquire(Duration.ofSeconds(5))) {
 ///     lease.onLost(report::stop);
-///     lease.guard().setData("/report", report.compute());
+///     lease.guard().set("/report", ZnodeValue.of(report.compute()));
 /// }
 /// ```
 ///
 /// A coordinator outlives its sessions. When one ends, its leases are lost; waiters queue again, registrations come
 /// back, and views continue. Use one coordinator for a process; it and all that it returns are thread-safe.
+///
+/// If `reconfig` changes the members of the ensemble, it also connects to those that it was not given.
 ///
 /// Paths are relative to the chroot. Missing parents are created, the chroot too. An invalid path causes an
 /// `IllegalArgumentException`, an error of the servers a {@link RequestException}, and a call that needs the servers
@@ -190,13 +192,14 @@ public final class Coordinator implements AutoCloseable {
         private final List<Request.Auth> credentials = new ArrayList<>();
         private ClientSettings settings;
         private List<Acl> acl = Acl.OPEN;
+        /// 0 for the request timeout.
         private long connectTimeoutMillis;
+
         private boolean logging = true;
         private boolean waitsForFirstConnection = true;
 
         private Builder(ClientSettings settings) {
             this.settings = settings;
-            this.connectTimeoutMillis = settings.requestTimeoutMillis();
         }
 
         /// How long the locks and registrations of a dead process remain. The servers limit it, by default to
@@ -207,7 +210,15 @@ public final class Coordinator implements AutoCloseable {
             return this;
         }
 
-        /// How long {@link #connect} waits; by default the request timeout of the settings.
+        /// How long a call waits for the servers before it fails with `REQUEST_TIMEOUT`; by default 30 seconds. It does
+        /// not limit the wait for a lock.
+        public Builder requestTimeout(Duration timeout) {
+            settings = settings.withRequestTimeout(
+                    Duration.ofMillis(Math.min(positiveMillis(timeout), Integer.MAX_VALUE)));
+            return this;
+        }
+
+        /// How long {@link #connect} waits; by default the request timeout.
         public Builder connectTimeout(Duration timeout) {
             connectTimeoutMillis = positiveMillis(timeout);
             return this;
@@ -259,7 +270,8 @@ public final class Coordinator implements AutoCloseable {
         public Coordinator connect() throws InterruptedException {
             Coordinator coordinator = start();
             try {
-                coordinator.calls.runner.awaitFirstSession(connectTimeoutMillis);
+                coordinator.calls.runner.awaitFirstSession(
+                        connectTimeoutMillis > 0 ? connectTimeoutMillis : settings.requestTimeoutMillis());
                 return coordinator;
             } catch (InterruptedException | RuntimeException e) {
                 coordinator.close();

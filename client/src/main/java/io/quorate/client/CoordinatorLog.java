@@ -70,8 +70,12 @@ final class CoordinatorLog {
         minute.written.add(text);
         queue.add(new Line(level, text + suffix));
         if (!writing) {
-            writing = true;
-            Daemons.start("coordinator-log", this::write);
+            try {
+                Daemons.start("coordinator-log", this::write);
+                writing = true;
+            } catch (OutOfMemoryError ignored) {
+                // There is no thread to be had. The line is written with the next one.
+            }
         }
     }
 
@@ -79,9 +83,8 @@ final class CoordinatorLog {
         for (Line line = next(); line != null; line = next()) {
             try {
                 System.getLogger("io.quorate.client").log(line.level(), line.text());
-            } catch (RuntimeException e) {
-                Thread thread = Thread.currentThread();
-                thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
+            } catch (RuntimeException | Error e) {
+                Daemons.report(e);
             }
         }
     }

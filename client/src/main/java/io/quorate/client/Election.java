@@ -51,6 +51,14 @@ public final class Election {
         return new Lock(calls, path, LockKind.LATCH).as(id).acquireAsync();
     }
 
+    /// The ids of all candidates, in the order in which they lead: the first is the leader. The list may already be
+    /// outdated. Of several threads that campaign through one coordinator, it has only the first.
+    ///
+    /// @throws RequestException if no server answers within the request timeout
+    public List<String> candidates() throws InterruptedException {
+        return calls.await(calls.start(recipes -> recipes.queryQueue(path, Integer.MAX_VALUE)), path);
+    }
+
     /// Follows the id of the leader, which is empty while there is no candidate. Use it to find the leader; only a
     /// {@link Lease} tells a process that it leads. Needs ZooKeeper 3.6 or later.
     ///

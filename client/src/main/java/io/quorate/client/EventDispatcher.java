@@ -83,9 +83,9 @@ final class EventDispatcher implements Session.Listener {
                 queue.take().run();
             } catch (InterruptedException ignored) {
                 // This thread is never interrupted on purpose, and no event may be lost.
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
                 // An exception of the listener must not stop later events.
-                Thread.currentThread().getThreadGroup().uncaughtException(Thread.currentThread(), e);
+                Daemons.report(e);
             }
         }
     }

@@ -4,6 +4,7 @@ import io.quorate.recipe.Contender;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /// The right to act as the holder of a lock, or as a leader, until it is closed or lost.
 ///
@@ -35,6 +36,9 @@ public final class Lease implements AutoCloseable {
 
     /// A number above that of all earlier holders that this lease excludes, also if the lock's znode was deleted in
     /// between. A store that remembers the highest token can reject the late writes of a former holder.
+    ///
+    /// Tokens are zxids. They begin anew if the ensemble is rebuilt without its data; the store's tokens must then
+    /// be reset.
     public long fencingToken() {
         return calls.runner.call(ignored -> contender.token());
     }
@@ -70,6 +74,14 @@ public final class Lease implements AutoCloseable {
     /// Waits until the lease is lost or closed.
     public void awaitEnd() throws InterruptedException {
         Client.await(contender.end());
+    }
+
+    /// Waits until the lease is lost or closed, for at most the timeout. Use it as the pause between two rounds of
+    /// work.
+    ///
+    /// @return false if the lease still holds
+    public boolean awaitEnd(Duration timeout) throws InterruptedException {
+        return calls.isDoneWithin(contender.end(), () -> {}, TimeUnit.NANOSECONDS.convert(timeout)) || !isValid();
     }
 
     /// Reads and writes that succeed only while this lease holds.

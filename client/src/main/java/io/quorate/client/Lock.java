@@ -1,7 +1,6 @@
 package io.quorate.client;
 
 import io.quorate.recipe.Contender;
-import io.quorate.recipe.HolderQuery;
 import io.quorate.recipe.LockKind;
 import io.quorate.recipe.LockSpec;
 import java.net.InetAddress;
@@ -168,8 +167,8 @@ public final class Lock {
     /// The name of the holder, for messages: it may already be outdated. Empty if the lock is free; of several
     /// holders, the first.
     public Optional<String> holder() throws InterruptedException {
-        HolderQuery query = calls.start(recipes -> recipes.queryHolder(path));
-        return calls.await(query, path);
+        return calls.await(calls.start(recipes -> recipes.queryQueue(path, 1)), path).stream()
+                .findFirst();
     }
 
     private Contender contend(boolean waits) {

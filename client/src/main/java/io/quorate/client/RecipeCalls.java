@@ -22,7 +22,8 @@ final class RecipeCalls {
     private static final long OUTAGE_CHECK_MILLIS = 50;
 
     final RecipeRunner runner;
-    final Callbacks callbacks = new Callbacks();
+    final Callbacks callbacks;
+    final UpdateQueues updates = new UpdateQueues();
     final Map<ThreadLock.Key, ThreadLock.Hold> holds = new ConcurrentHashMap<>();
 
     private final Chroot chroot;
@@ -33,6 +34,7 @@ final class RecipeCalls {
     RecipeCalls(RecipeRunner runner, ClientSettings settings, boolean waitsForFirstConnection) {
         this.waitsForFirstConnection = waitsForFirstConnection;
         this.runner = runner;
+        this.callbacks = new Callbacks(runner::runLater);
         this.chroot = settings.servers().chroot();
         this.requestTimeoutMillis = settings.requestTimeoutMillis();
     }
@@ -150,6 +152,13 @@ final class RecipeCalls {
             // The caller reads the result.
         }
         return result.isDone();
+    }
+
+    /// For a caller that waits for other callers: it gives up when they do.
+    void checkOutage(long beginNanos, String path) {
+        if (System.nanoTime() - beginNanos >= requestTimeoutNanos() && unansweredMillis() >= requestTimeoutMillis) {
+            throw runner.session().timedOut(inward(path));
+        }
     }
 
     long requestTimeoutNanos() {

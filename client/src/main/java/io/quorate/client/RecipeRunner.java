@@ -3,13 +3,16 @@ package io.quorate.client;
 import io.quorate.model.Acl;
 import io.quorate.model.EventType;
 import io.quorate.model.OpCode;
+import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.recipe.Contender;
 import io.quorate.recipe.Environment;
 import io.quorate.recipe.RecipeFailure;
 import io.quorate.recipe.Recipes;
 import io.quorate.recipe.Reply;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Objects;
@@ -33,6 +36,8 @@ final class RecipeRunner implements Environment, Session.Listener {
     /// Each attempt leaves a session on the servers, so the pause grows to this multiple.
     private static final int MAX_PAUSE_FACTOR = 10;
 
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     final CoordinatorLog log;
     final StatusTracker status;
 
@@ -46,6 +51,8 @@ final class RecipeRunner implements Environment, Session.Listener {
     /// Outlives the sessions, so that a new one knows the current servers and why they have failed.
     private final ServerSelector servers;
 
+    private final MemberWatch members;
+
     /// Completes when a server has accepted or rejected this client for the first time.
     private final CompletableFuture<Void> firstAnswer = new CompletableFuture<>();
 
@@ -58,11 +65,15 @@ final class RecipeRunner implements Environment, Session.Listener {
     private int failedSessions;
     private boolean closed;
 
+    /// The highest zxid of the previous session, until a server has accepted the next one.
+    private long formerZxid;
+
     RecipeRunner(ClientSettings wanted, List<Request.Auth> credentials, List<Acl> acl, CoordinatorLog log) {
         this.log = log;
         this.status = new StatusTracker(log);
         this.servers = ServerSelector.of(wanted.servers());
         this.settings = wanted.withReadOnlyAllowed(false);
+        this.members = new MemberWatch(wanted);
         this.credentials = List.copyOf(credentials);
         // The recipes add the chroot themselves, so that they can create it.
         String chroot = wanted.servers().chroot().prefix();
@@ -103,6 +114,9 @@ final class RecipeRunner implements Environment, Session.Listener {
         lock.lock();
         try {
             return action.apply(recipes);
+        } catch (Error e) {
+            abort(e);
+            throw e;
         } finally {
             unlockAndFlush();
         }
@@ -112,6 +126,9 @@ final class RecipeRunner implements Environment, Session.Listener {
         lock.lock();
         try {
             action.run();
+        } catch (Error e) {
+            abort(e);
+            throw e;
         } finally {
             unlockAndFlush();
         }
@@ -131,34 +148,65 @@ final class RecipeRunner implements Environment, Session.Listener {
 
     /// Ends the recipes; the session stays open.
     void stop() {
-        run(() -> {
-            closed = true;
-            var unused = recipes.close();
-            status.onClosed();
-        });
+        run(this::closeRecipes);
+    }
+
+    private void closeRecipes() {
+        closed = true;
+        status.onClosed();
+        var unused = recipes.close();
         timer.shutdownNow();
     }
 
-    /// For threads without a caller. After a bug in a recipe no lease can be trusted, so all end.
+    /// For threads without a caller.
     private void react(Runnable action) {
+        lock.lock();
         try {
-            run(() -> {
-                if (!closed) {
-                    action.run();
-                    status.setSilent(recipes.isSilent());
-                }
-            });
-        } catch (RuntimeException e) {
-            Thread thread = Thread.currentThread();
-            thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
-            report(RequestException.of(Failure.SYSTEM_ERROR, null, "the coordinator closes after " + e)
-                    .causedBy(e));
-            stop();
-            session().end(ConnectionState.CLOSED, Failure.SYSTEM_ERROR, e.toString());
+            if (!closed) {
+                action.run();
+                status.setSilent(recipes.isSilent());
+            }
+        } catch (RuntimeException | Error e) {
+            abort(e);
+            Daemons.report(e);
+        } finally {
+            unlockAndFlush();
         }
     }
 
+    /// A recipe has stopped in the middle of a step, so no lease can be trusted. Tells all callers and holders. The
+    /// session is left to expire, so that the holders have time to stop.
+    private void abort(Throwable cause) {
+        lock.lock();
+        try {
+            boolean isTold = closed;
+            while (!isTold) {
+                try {
+                    status.onRecipeFailure(
+                            RequestException.of(Failure.SYSTEM_ERROR, null, "the coordinator closes after " + cause)
+                                    .causedBy(cause));
+                    closeRecipes();
+                    isTold = true;
+                } catch (OutOfMemoryError ignored) {
+                    Daemons.pauseForMemory();
+                }
+            }
+        } finally {
+            Session current = session;
+            lock.unlock();
+            if (current != null) {
+                current.abort(cause);
+            }
+        }
+    }
+
+    /// Runs a task on the timer's thread, unless the coordinator is closed by then.
+    void runLater(Runnable task) {
+        run(() -> schedule(RETRY_NANOS, task));
+    }
+
     private void openSession() {
+        formerZxid = session == null ? 0 : Math.max(formerZxid, session.lastZxid());
         Session opened = new Session(settings, servers, null, this);
         session = opened;
         opened.start();
@@ -171,7 +219,12 @@ final class RecipeRunner implements Environment, Session.Listener {
     @Override
     public void onNotification(ServerMessage.Notification event) {
         if (event.type() != EventType.CHILDREN_CHANGED) {
-            react(() -> recipes.onEvent(event.type(), event.path(), event.zxid().value()));
+            react(() -> {
+                if (event.path().equals(MemberWatch.PATH)) {
+                    readMembers(true, reply -> {});
+                }
+                recipes.onEvent(event.type(), event.path(), event.zxid().value());
+            });
         }
     }
 
@@ -183,7 +236,7 @@ final class RecipeRunner implements Environment, Session.Listener {
                 case CONNECTED -> onConnected(current);
                 case CONNECTING, CONNECTEDREADONLY -> recipes.onDisconnected();
                 case EXPIRED, AUTH_FAILED, CLOSED -> {
-                    recipes.onExpired();
+                    recipes.onExpired(!current.isEndedByServer());
                     failedSessions =
                             state == ConnectionState.EXPIRED ? 0 : Math.min(failedSessions + 1, MAX_PAUSE_FACTOR);
                     schedule(failedSessions * PAUSE_AFTER_FAILURE_NANOS, this::openSession);
@@ -196,16 +249,48 @@ final class RecipeRunner implements Environment, Session.Listener {
         accepted = false;
         loginRequired = false;
         // A handshake succeeds without valid credentials; only the first reply shows that the server serves us.
-        send(new Request.Watchable(OpCode.EXISTS, "/", false), reply -> {
+        readMembers(false, reply -> {
             if (!accepted && reply.code() != Reply.CONNECTION_LOSS && reply.code() != Failure.SESSION_EXPIRED.code()) {
                 accepted = true;
                 everAccepted = true;
                 failedSessions = 0;
                 status.onAccepted(current);
+                checkHistory(current);
                 firstAnswer.complete(null);
             }
         });
         recipes.onConnected(current.id(), current.timeoutMillis(), current.handshakeNanos());
+    }
+
+    private void readMembers(boolean watches, Consumer<Reply> onReply) {
+        send(new Request.Watchable(OpCode.GET_DATA, MemberWatch.PATH, watches), reply -> {
+            onReply.accept(reply);
+            ServerAddress source = session().server();
+            if (source != null && reply.body() instanceof Response.Data found && found.data() != null) {
+                String config = new String(found.data(), StandardCharsets.UTF_8);
+                List<ServerAddress> addresses = members.onConfig(config, source);
+                if (addresses != null) {
+                    servers.setMembers(addresses);
+                    log.info(CoordinatorLog.Topic.CONNECTION, "The members have changed to " + addresses);
+                }
+                if (!watches && MemberWatch.isDynamic(config)) {
+                    readMembers(true, again -> {});
+                }
+            }
+        });
+    }
+
+    /// Opening a session is a txn, so within one history each session begins above the zxids of the previous one.
+    private void checkHistory(Session current) {
+        if (current.lastZxid() > 0 && current.lastZxid() < formerZxid) {
+            status.onRecipeFailure(RequestException.of(
+                    Failure.DATA_INCONSISTENCY,
+                    null,
+                    "the ensemble is at zxid " + new Zxid(current.lastZxid()) + ", but had reached "
+                            + new Zxid(formerZxid) + ": it has lost its data, or is another ensemble. Fencing tokens"
+                            + " are lower than before; reset them in the stores that check them"));
+        }
+        formerZxid = 0;
     }
 
     @Override
@@ -289,20 +374,33 @@ final class RecipeRunner implements Environment, Session.Listener {
         Call call = Call.of(request, request.path());
         // Before the call is queued, so that the handler runs on the thread that reads.
         var unused = call.answer().whenComplete((response, failure) -> {
-            Reply reply = response == null ? Reply.failed(code(failure)) : Reply.of(response);
-            if (request.op() == OpCode.REMOVE_WATCHES) {
-                // Otherwise the next connection would restore them.
-                current.watches.remove(WatchKind.ANY, Objects.requireNonNull(request.path()));
-            }
-            if (lock.isHeldByCurrentThread()) {
-                // The client has rejected the request at once, and the recipe is still sending.
-                schedule(0, () -> onReply.accept(reply));
-            } else {
-                react(() -> onReply.accept(reply));
+            try {
+                if (request.op() == OpCode.REMOVE_WATCHES) {
+                    // Otherwise the next connection would restore them.
+                    current.watches.remove(WatchKind.ANY, Objects.requireNonNull(request.path()));
+                }
+                deliver(response == null ? Reply.failed(code(failure)) : Reply.of(response), onReply);
+            } catch (RuntimeException | Error e) {
+                // The future would swallow it, and the recipe would wait for ever.
+                abort(e);
             }
         });
         current.calls.add(call, /* wakesWriter= */ false);
         unflushed = current;
+    }
+
+    private void deliver(Reply reply, Consumer<Reply> onReply) {
+        if (lock.isHeldByCurrentThread()) {
+            // The client has rejected the request at once, and the recipe is still sending.
+            schedule(0, () -> onReply.accept(reply));
+        } else {
+            react(() -> onReply.accept(reply));
+        }
+    }
+
+    @Override
+    public long lastZxid() {
+        return Objects.requireNonNull(session).lastZxid();
     }
 
     private static int code(@Nullable Throwable failure) {

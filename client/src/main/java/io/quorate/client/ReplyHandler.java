@@ -15,7 +15,7 @@ final class ReplyHandler {
     private final Session.Listener listener;
     private final Runnable refused;
 
-    private long lastZxid;
+    private volatile long lastZxid;
 
     /// @param refused runs when a server rejects the credentials
     ReplyHandler(CallQueue calls, WatchTable watches, Session.Listener listener, Runnable refused) {
@@ -61,6 +61,16 @@ final class ReplyHandler {
 
     private void answered(ClientCodec.ReplyFrame reply) {
         Call call = calls.answered(reply.xid());
+        try {
+            complete(call, reply);
+        } catch (RuntimeException | Error e) {
+            // The write may have been applied, as after any lost reply.
+            call.fail(Failure.CONNECTION_LOSS, "this client could not process the reply");
+            throw e;
+        }
+    }
+
+    private void complete(Call call, ClientCodec.ReplyFrame reply) {
         lastZxid = Math.max(lastZxid, reply.zxid().value());
         remember(call.request(), reply.errorCode());
         if (reply.errorCode() != 0) {

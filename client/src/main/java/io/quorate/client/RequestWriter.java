@@ -56,6 +56,10 @@ final class RequestWriter implements Runnable {
             }
         } catch (InterruptedException ignored) {
             // The connection was closed.
+        } catch (RuntimeException | Error e) {
+            // The thread that reads then fails the calls, and connects again.
+            connection.close();
+            throw e;
         } finally {
             lock.lock();
             try {
@@ -83,6 +87,12 @@ final class RequestWriter implements Runnable {
                 return false;
             }
             send();
+            return true;
+        } catch (RuntimeException | Error e) {
+            // A part of a frame may be left, and a call counts as sent.
+            ended = true;
+            connection.close();
+            Daemons.report(e);
             return true;
         } finally {
             lock.unlock();

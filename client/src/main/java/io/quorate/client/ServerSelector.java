@@ -23,8 +23,11 @@ final class ServerSelector {
     /// @param down whether the connection was refused or the host is unknown
     private record Attempt(String why, boolean down) {}
 
-    /// Replaced by the session's thread only.
+    /// Those of the application or of DNS, in random order, and then the other members. Written under `this`.
     private volatile List<ServerAddress> order;
+
+    private volatile List<ServerAddress> given;
+    private List<ServerAddress> members = List.of();
 
     private final @Nullable ServiceRefresh refresh;
     private final HostAddresses.Resolver resolver;
@@ -37,6 +40,7 @@ final class ServerSelector {
 
     private final AtomicReference<@Nullable ServerAddress> preferred = new AtomicReference<>();
 
+    private @Nullable ServerAddress current;
     private @Nullable String rejection;
     private int next;
     private int attempts;
@@ -47,7 +51,8 @@ final class ServerSelector {
     /// @param refresh null if the servers stay the same
     ServerSelector(List<ServerAddress> servers, @Nullable ServiceRefresh refresh, HostAddresses.Resolver resolver) {
         this.resolver = resolver;
-        this.order = shuffled(servers);
+        this.given = shuffled(servers);
+        this.order = given;
         this.refresh = refresh;
     }
 
@@ -72,8 +77,12 @@ final class ServerSelector {
             return better;
         }
         if (refresh != null) {
-            update(refresh.servers(order));
+            update(refresh.servers(given));
         }
+        return advance();
+    }
+
+    private synchronized ServerAddress advance() {
         ServerAddress server = order.get(next);
         next = (next + 1) % order.size();
         return server;
@@ -84,13 +93,36 @@ final class ServerSelector {
     }
 
     private synchronized void update(List<ServerAddress> found) {
-        if (!Set.copyOf(found).equals(Set.copyOf(order))) {
-            order = shuffled(found);
-            hosts.keySet().retainAll(found);
-            unanswered.keySet().retainAll(found);
-            next = 0;
-            attempts = 0;
+        if (!Set.copyOf(found).equals(Set.copyOf(given))) {
+            given = shuffled(found);
+            arrange();
         }
+    }
+
+    /// The addresses of the ensemble's members are tried, too. Thread-safe.
+    synchronized void setMembers(List<ServerAddress> addresses) {
+        members = shuffled(addresses);
+        arrange();
+    }
+
+    /// The group in which a server has answered comes first: the application may be unable to reach the other one.
+    /// That server comes last in its group.
+    private void arrange() {
+        List<ServerAddress> first = new ArrayList<>(given);
+        List<ServerAddress> second = new ArrayList<>(members);
+        second.removeAll(given);
+        if (current != null && !given.contains(current) && !members.isEmpty()) {
+            first = new ArrayList<>(members);
+            second = new ArrayList<>(given);
+            second.removeAll(members);
+        }
+        Collections.rotate(first, -1 - first.indexOf(current));
+        first.addAll(second);
+        order = List.copyOf(first);
+        hosts.keySet().retainAll(order);
+        unanswered.keySet().retainAll(order);
+        next = 0;
+        attempts = 0;
     }
 
     /// Makes `server` the next one. Thread-safe.
@@ -98,7 +130,11 @@ final class ServerSelector {
         preferred.set(server);
     }
 
-    synchronized void answered() {
+    synchronized void answered(ServerAddress server) {
+        current = server;
+        if (!members.isEmpty()) {
+            arrange();
+        }
         attempts = 0;
         rounds = 0;
         rejection = null;

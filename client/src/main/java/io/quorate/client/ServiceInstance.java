@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// One instance of a service in a registry: its id, and where to reach it. An immutable value.
 ///
 /// ```java
-/// ServiceInstance.of("orders-1", "10.0.0.7", 8080).withPayload("{\"zone\":\"a\"}")
+/// ServiceInstance.of("orders-1", "10.0.0.7", 8080).withSslPort(8443)
 /// ```
 ///
 /// It is stored as the JSON of Curator's service discovery, which Spring Cloud ZooKeeper and Dubbo
@@ -91,10 +91,11 @@ public final class ServiceInstance {
 
     /// A copy with the application's own data. The JSON value `null` means no payload.
     ///
-    /// Consumers that use Curator read an object as a `Map`, or as the class that its member
-    /// `"@class"` names. They cannot read a plain array: put it into an object.
+    /// A consumer that uses Curator expects one class of payloads, and **fails for the whole service**
+    /// if one instance has another. Name that class in the member `"@class"`. Only a consumer of
+    /// `Object` or `Map` reads an object without it, and none reads a plain array.
     ///
-    /// @param json one JSON value, such as `{"zone":"a"}`, or `"blue"` with the quotes
+    /// @param json one JSON value, such as `{"@class":"com.example.Details","zone":"a"}`
     /// @throws IllegalArgumentException if it is not
     public ServiceInstance withPayload(String json) {
         if (!UTF_8.newEncoder().canEncode(requireNonNull(json, "json"))) {

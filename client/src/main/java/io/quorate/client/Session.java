@@ -67,6 +67,10 @@ final class Session {
     /// Whether the event for the current connection has been queued for the listener.
     private boolean announced;
 
+    /// Whether {@link #end} has failed after it had set the state.
+    private volatile boolean hasUntoldEnd;
+
+    private volatile boolean isEndedByServer;
     private volatile boolean retriesClose;
     private volatile @Nullable FramedConnection abandoned;
 
@@ -103,6 +107,16 @@ final class Session {
     /// Whether the servers have opened this session.
     boolean exists() {
         return id.value() != SessionId.NONE.value();
+    }
+
+    /// The highest zxid in its replies.
+    long lastZxid() {
+        return replies.lastZxid();
+    }
+
+    /// Whether a server has said that this session has ended, so that none of its writes can still be applied.
+    boolean isEndedByServer() {
+        return isEndedByServer;
     }
 
     /// When the last connection was lost.
@@ -196,22 +210,28 @@ final class Session {
         FramedConnection open;
         lock.lock();
         try {
-            if (state.isFinal()) {
+            if (state.isFinal() && !hasUntoldEnd) {
                 return;
             }
             closing.countDown();
-            state = last;
+            state = hasUntoldEnd ? state : last;
+            hasUntoldEnd = false;
             open = connection;
             changed.signalAll();
         } finally {
             lock.unlock();
         }
-        calls.end(failure, why);
-        if (open != null) {
-            open.close();
+        try {
+            calls.end(failure, why);
+            if (open != null) {
+                open.close();
+            }
+            listener.onFailure(RequestException.of(failure, null, why));
+            listener.onStateChanged(state);
+        } catch (OutOfMemoryError e) {
+            hasUntoldEnd = true;
+            throw e;
         }
-        listener.onFailure(RequestException.of(failure, null, why));
-        listener.onStateChanged(last);
     }
 
     private void closed() {
@@ -235,10 +255,21 @@ final class Session {
                 }
             }
             closed();
-        } catch (RuntimeException e) {
-            // A bug in this client. Fail all calls, as no thread reads their replies any more.
-            end(ConnectionState.CLOSED, Failure.SYSTEM_ERROR, e.toString());
+        } catch (RuntimeException | Error e) {
+            abort(e);
             throw e;
+        }
+    }
+
+    /// Fails all calls, as no thread reads their replies any more.
+    void abort(Throwable cause) {
+        while (true) {
+            try {
+                end(ConnectionState.CLOSED, Failure.SYSTEM_ERROR, cause.toString());
+                return;
+            } catch (OutOfMemoryError ignored) {
+                Daemons.pauseForMemory();
+            }
         }
     }
 
@@ -260,6 +291,7 @@ final class Session {
         opened.send(out);
         ConnectResponse response = ClientCodec.readConnectResponse(opened.receive());
         if (response.timeoutMillis() <= 0) {
+            isEndedByServer = true;
             end(ConnectionState.EXPIRED, Failure.SESSION_EXPIRED, with + " does not know session " + id + " any more");
             return false;
         }
@@ -313,11 +345,11 @@ final class Session {
         Thread writer = Daemons.start("client-writer", requests);
         Thread search =
                 Daemons.unstarted("client-search", new ReadWriteServerSearch(with, servers, settings, dialer, opened));
-        if (state == ConnectionState.CONNECTEDREADONLY) {
-            search.start();
-        }
         String why;
         try {
+            if (state == ConnectionState.CONNECTEDREADONLY) {
+                search.start();
+            }
             while (true) {
                 byte[] frame = opened.receive();
                 lastHeardNanos = System.nanoTime();
@@ -325,10 +357,15 @@ final class Session {
             }
         } catch (IOException | MalformedException e) {
             why = opened.equals(abandoned) ? "did not answer in time" : Connector.reason(e);
+        } catch (OutOfMemoryError ignored) {
+            // The reply is lost, but the session is not.
+            why = "sent a reply for which this process has no memory";
+            Daemons.pauseForMemory();
+        } finally {
+            opened.close();
+            search.interrupt();
+            writer.interrupt();
         }
-        opened.close();
-        search.interrupt();
-        writer.interrupt();
         // Wait for the old writer to end, or it would take calls that are meant for the next connection.
         join(writer);
         disconnected(with + " " + why);

@@ -27,8 +27,8 @@ public final class Contender {
     /// For a reader, its number among the readers of its queue.
     long arrival;
 
-    /// The guarded requests without a result.
-    final Set<GuardedRequest> guarded = new LinkedHashSet<>(0);
+    /// The guarded recipes without a result.
+    final Set<Fence> guarded = new LinkedHashSet<>(0);
 
     /// Whether its server may lack what the previous holder has written through another session.
     boolean mayLag;
@@ -127,7 +127,7 @@ public final class Contender {
         if (end.complete(reason)) {
             link.leases.onEnded(reason);
             link.environment.onLeaseEnded(lock.path(), reason);
-            List.copyOf(guarded).forEach(GuardedRequest::onLeaseEnded);
+            List.copyOf(guarded).forEach(Fence::onLeaseEnded);
         }
     }
 }

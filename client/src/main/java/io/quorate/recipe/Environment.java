@@ -18,6 +18,9 @@ public interface Environment {
     /// requests of a session have their reply before {@link Recipes#onExpired}.
     void send(Request request, Consumer<Reply> onReply);
 
+    /// The highest zxid in the replies of the current session. A write that is sent later gets a higher one.
+    long lastZxid();
+
     /// Closes the connection, so that the session moves to another server.
     void reconnect();
 

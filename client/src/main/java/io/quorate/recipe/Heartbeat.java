@@ -9,6 +9,10 @@ import java.util.function.Consumer;
 /// Sends a request every twelfth of the session timeout. It renews the leases, ends them on time, and notices a
 /// silent server.
 final class Heartbeat {
+    /// A holder that waits for the leader stays with its server until fewer heartbeats of its lease are left: one for
+    /// an attempt to connect that fails, one for the next, and up to one until it notices.
+    private static final int HEARTBEATS_TO_MOVE = 3;
+
     private final Link link;
 
     /// Timers that were set for an earlier interval do nothing.
@@ -17,6 +21,7 @@ final class Heartbeat {
     private long intervalNanos;
     private boolean awaitsEnd;
     private int inFlight;
+    private boolean isReachingLeader;
 
     Heartbeat(Link link) {
         this.link = link;
@@ -58,11 +63,22 @@ final class Heartbeat {
         link.silentHeartbeats++;
         if (link.isSilent()) {
             link.tellAll(Recipe::onContactChanged);
-            if (!link.holders.isEmpty()) {
-                // The client would notice the silence only when the lease is nearly over.
-                link.environment.reconnect();
-            }
         }
+        if (link.holders.isEmpty()) {
+            return;
+        }
+        if (link.isSilent() && !mayBeSlow()) {
+            // The client would notice the silence only when the lease is nearly over.
+            link.environment.reconnect();
+        } else if (link.awaitsLeader()) {
+            // The server gets it now, and can vouch for it when the slow request is done.
+            probe();
+        }
+    }
+
+    /// Another server would wait for the same disks, and the reply would be lost.
+    private boolean mayBeSlow() {
+        return link.awaitsLeader() && link.clock.remainingNanos(link.now()) >= HEARTBEATS_TO_MOVE * intervalNanos;
     }
 
     /// The end of the leases may have moved by a little when the timer fires, so it is then set again.
@@ -94,15 +110,21 @@ final class Heartbeat {
 
     /// A follower that is cut off from its leader still answers reads, but no write and no `sync`.
     private void reachLeader(boolean isVouched) {
+        if (isReachingLeader) {
+            return;
+        }
         if (!isVouched && !link.holders.isEmpty()) {
             Place holder = link.holders.iterator().next();
+            isReachingLeader = true;
             send(Requests.emptyWrite(holder.znode()), reply -> {
+                isReachingLeader = false;
                 if (reply.is(ErrorCode.NO_NODE)) {
                     holder.lose(Contender.End.ZNODE_DELETED);
                 }
             });
         } else if (link.recipes.stream().anyMatch(Mirror.class::isInstance)) {
-            send(Requests.sync("/"), reply -> {});
+            isReachingLeader = true;
+            send(Requests.sync("/"), reply -> isReachingLeader = false);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.recipe;
 
 import io.quorate.model.Acl;
+import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Request;
@@ -45,7 +46,13 @@ final class Link {
     /// The heartbeats since the last reply from a server.
     int silentHeartbeats;
 
+    /// The sessions that have ended without a server saying so.
+    long sessionsGivenUp;
+
     private int inFlight;
+
+    /// Those of the requests in flight that wait for the leader or its disks.
+    private int slowInFlight;
 
     /// The last reply or handshake, or the first request or loss of a connection since then.
     private long awaitedSinceNanos;
@@ -85,6 +92,11 @@ final class Link {
         return silentHeartbeats >= 2;
     }
 
+    /// Whether a healthy server could be silent, as replies come in order.
+    boolean awaitsLeader() {
+        return slowInFlight > 0;
+    }
+
     /// How long this client has been waiting for any answer from the servers.
     long unansweredNanos() {
         return connected && inFlight == 0 ? 0 : now() - awaitedSinceNanos;
@@ -111,8 +123,11 @@ final class Link {
         if (inFlight++ == 0 && connected) {
             awaitedSinceNanos = now();
         }
+        int slow = isWrite || request.op() == OpCode.SYNC ? 1 : 0;
+        slowInFlight += slow;
         environment.send(request, reply -> {
             inFlight--;
+            slowInFlight -= slow;
             if (closed) {
                 return;
             }

@@ -98,6 +98,11 @@ public final class Presence extends Recipe<Void> {
     }
 
     @Override
+    boolean repeatsDeletions() {
+        return true;
+    }
+
+    @Override
     void advance() {
         Next now = leaving && next != Next.DELETE ? Next.INSPECT : next;
         // Only an inspection sets the watch, so one follows each write.

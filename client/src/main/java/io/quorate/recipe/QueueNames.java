@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 
 /// Reads the names in the queue of a lock: any prefix, the mark of a kind, and ten digits. Contenders of all kinds
 /// and libraries wait in the order of the numbers.
@@ -65,12 +65,12 @@ public final class QueueNames {
         return !blockers(names, Long.MAX_VALUE, lock).isEmpty();
     }
 
-    /// The contender with the lowest number, or null.
-    static @Nullable String first(List<String> names) {
+    /// The contenders, with the lowest number first.
+    static List<String> inOrder(List<String> names) {
         return names.stream()
                 .filter(name -> number(name) >= 0)
-                .min(Comparator.comparingLong(QueueNames::number))
-                .orElse(null);
+                .sorted(Comparator.comparingLong(QueueNames::number))
+                .collect(Collectors.toList());
     }
 
     /// Whether the last contender has this id.

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// A task that takes several requests and survives the loss of connections. A subclass keeps what it knows in
 /// fields, and {@link #advance} sends what that calls for. So a retry is only another call of `advance`.
@@ -29,6 +30,7 @@ public abstract class Recipe<T> {
     private boolean paused;
     private boolean finished;
     private boolean hasCaller = true;
+    private @Nullable Fence fence;
 
     Recipe(Link link, String path) {
         this.link = link;
@@ -96,6 +98,14 @@ public abstract class Recipe<T> {
         finish();
     }
 
+    /// Starts the recipe behind a {@link Fence}, if there is a holder.
+    final void startFor(@Nullable Contender holder) {
+        fence = holder == null ? null : new Fence(holder, this);
+        if (fence == null || fence.attach()) {
+            start();
+        }
+    }
+
     final void start() {
         if (link.closed) {
             onClosed();
@@ -106,7 +116,7 @@ public abstract class Recipe<T> {
     }
 
     final void step() {
-        if (!finished && !paused && inFlight == 0 && link.connected) {
+        if (!finished && !paused && inFlight == 0 && link.connected && (fence == null || fence.holds())) {
             advance();
         }
     }
@@ -121,6 +131,9 @@ public abstract class Recipe<T> {
     final void finish() {
         finished = true;
         link.recipes.remove(this);
+        if (fence != null) {
+            fence.detach();
+        }
     }
 
     /// For the handler of a reply: delays the next step.
@@ -140,6 +153,10 @@ public abstract class Recipe<T> {
 
     /// Reads from a server that has caught up with its leader. If the `sync` fails, the read counts as failed.
     final void readCurrent(Request read, Consumer<Reply> onReply) {
+        if (fence != null && fence.mayLag()) {
+            readAfterEarlierWrites(read, onReply);
+            return;
+        }
         List<Reply> synced = new ArrayList<>(1);
         send(Requests.sync(path), synced::add);
         send(read, reply -> {
@@ -153,12 +170,16 @@ public abstract class Recipe<T> {
         return !deletion.isOk() && !deletion.isTemporary() && !deletion.is(ErrorCode.NO_NODE);
     }
 
+    /// Whether a rejected deletion is repeated after the caller has left, so that only a report can tell of it.
+    boolean repeatsDeletions() {
+        return false;
+    }
+
     /// The next step follows the last reply.
     final void send(Request request, Consumer<Reply> onReply) {
         inFlight++;
-        link.send(request, reply -> {
-            if (request instanceof Request.Delete && isRejected(reply)) {
-                // Deletions go on after their caller has left.
+        Consumer<Reply> handler = reply -> {
+            if (request instanceof Request.Delete && repeatsDeletions() && isRejected(reply)) {
                 String znode = Objects.requireNonNull(request.path());
                 link.environment.report(new RecipeFailure(reply.code(), znode, "it cannot be deleted, retrying"));
             }
@@ -173,7 +194,12 @@ public abstract class Recipe<T> {
                 link.environment.schedule(pauseNanos, this::resume);
             }
             step();
-        });
+        };
+        if (fence == null) {
+            link.send(request, handler);
+        } else {
+            fence.send(request, handler);
+        }
         if (request instanceof Request.Watchable read && read.watch()) {
             for (Recipe<?> other : link.routedTo(Objects.requireNonNull(read.path()))) {
                 if (other instanceof Mirror<?> mirror) {

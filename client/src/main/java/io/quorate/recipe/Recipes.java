@@ -35,38 +35,42 @@ public final class Recipes {
 
     /// @param data ignored for a read and a delete
     public GuardedRequest guard(Contender holder, GuardedRequest.Kind kind, String path, byte[] data) {
-        GuardedRequest request = new GuardedRequest(holder, kind, path, data);
-        request.begin();
-        return request;
+        return started(new GuardedRequest(holder, kind, path, data), holder);
     }
 
     /// @param holderId unique for each acquisition
     /// @param hasPassed throws an `IllegalArgumentException` for a text that is not a time
     public TimedLockChange changeTimedLock(
             TimedLockChange.Kind kind, String path, String holderId, Predicate<String> hasPassed, String until) {
-        return started(new TimedLockChange(link, kind, path, holderId, hasPassed, until));
+        return started(new TimedLockChange(link, kind, path, holderId, hasPassed, until), null);
     }
 
-    public HolderQuery queryHolder(String path) {
-        return started(new HolderQuery(link, path));
+    public QueueQuery queryQueue(String path, int maxOwners) {
+        return started(new QueueQuery(link, path, maxOwners), null);
     }
 
+    /// @param holder null unless the recipe is to run behind a {@link Fence}; so also in the next methods
     /// @param lists whether to read the children instead of the data
-    public ZnodeRead read(String path, boolean lists) {
-        return started(new ZnodeRead(link, path, lists));
+    public ZnodeRead read(@Nullable Contender holder, String path, boolean lists) {
+        return started(new ZnodeRead(link, path, lists), holder);
     }
 
     /// @param expected as it was read; null to create the znode
-    public ZnodeWrite write(String path, @Nullable Stat expected, byte[] data) {
-        return started(new ZnodeWrite(link, path, expected, data));
+    public ZnodeWrite write(@Nullable Contender holder, String path, @Nullable Stat expected, byte[] data) {
+        return started(new ZnodeWrite(link, path, expected, data), holder);
     }
 
-    public TreeDeletion deleteTree(String path) {
-        return started(new TreeDeletion(link, path));
+    /// @param changes at least one
+    public ZnodeTransaction commit(@Nullable Contender holder, List<Change> changes) {
+        return started(new ZnodeTransaction(link, changes), holder);
     }
 
-    private static <R extends Recipe<?>> R started(R recipe) {
-        recipe.start();
+    public TreeDeletion deleteTree(@Nullable Contender holder, String path) {
+        return started(new TreeDeletion(link, path), holder);
+    }
+
+    private static <R extends Recipe<?>> R started(R recipe, @Nullable Contender holder) {
+        recipe.startFor(holder);
         return recipe;
     }
 
@@ -140,8 +144,9 @@ public final class Recipes {
         link.tellAll(Recipe::onContactChanged);
     }
 
-    /// The session has ended, or the client has given it up.
-    public void onExpired() {
+    /// @param isGivenUp false if a server has said that the session has ended
+    public void onExpired(boolean isGivenUp) {
+        link.sessionsGivenUp += isGivenUp ? 1 : 0;
         onDisconnected();
         link.endOverdueLeases();
         link.tellAll(Recipe::onSessionEnded);

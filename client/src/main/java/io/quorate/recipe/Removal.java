@@ -30,6 +30,11 @@ final class Removal extends Recipe<Void> {
     }
 
     @Override
+    boolean repeatsDeletions() {
+        return true;
+    }
+
+    @Override
     void advance() {
         if (uncertainId != null) {
             search(uncertainId);

@@ -96,7 +96,7 @@ final class Requests {
         return reply.body() instanceof Response.StatOnly(Stat stat) ? stat : null;
     }
 
-    static String mayBeTooLarge(byte[] data) {
-        return "the data has " + data.length + " bytes, which may exceed the servers' jute.maxbuffer";
+    static String mayBeTooLarge(long bytes) {
+        return "the data has " + bytes + " bytes, which may exceed the servers' jute.maxbuffer";
     }
 }

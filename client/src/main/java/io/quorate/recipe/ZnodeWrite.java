@@ -96,7 +96,7 @@ public final class ZnodeWrite extends Recipe<ZnodeWrite.Outcome> {
         if (reply.isOk()) {
             finishWith(Outcome.WRITTEN);
         } else if (reply.isTemporary() && data.length > Requests.MAX_REPEATED_BYTES) {
-            finishWithFailure(new RecipeFailure(reply.code(), path, Requests.mayBeTooLarge(data)));
+            finishWithFailure(new RecipeFailure(reply.code(), path, Requests.mayBeTooLarge(data.length)));
         } else if (!isConflict) {
             isInDoubt = true;
             failUnlessTemporary(reply, path);

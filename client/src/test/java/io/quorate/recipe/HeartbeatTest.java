@@ -135,6 +135,11 @@ final class HeartbeatTest {
         }
 
         @Override
+        public long lastZxid() {
+            return 0;
+        }
+
+        @Override
         public void reconnect() {}
     }
 }

@@ -70,6 +70,11 @@ final class MirrorTest implements Environment, Mirror.Listener<String> {
     }
 
     @Override
+    public long lastZxid() {
+        return 0;
+    }
+
+    @Override
     public void reconnect() {}
 
     @Override

@@ -113,5 +113,10 @@ final class TurnsTest implements Environment {
     public void schedule(long delayNanos, Runnable task) {}
 
     @Override
+    public long lastZxid() {
+        return 0;
+    }
+
+    @Override
     public void reconnect() {}
 }

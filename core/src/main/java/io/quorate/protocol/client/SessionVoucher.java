@@ -8,8 +8,8 @@ import io.quorate.model.Stat;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/// A server's statement of how long ago the last request arrived that a quorum knows of. No leader expires the
-/// session within its timeout from then, so a client can renew a lease without a txn.
+/// A server's statement of how long before the client's newest request the last one arrived that a quorum knows of.
+/// No leader expires the session within its timeout from then, so a client can renew a lease without a txn.
 ///
 /// It is the data of a virtual znode, which does not exist for a server that cannot vouch for the session.
 public final class SessionVoucher {

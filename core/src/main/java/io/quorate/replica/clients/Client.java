@@ -70,6 +70,7 @@ final class Client {
 
     private long openedAtNanos;
     private long lastRequestNanos;
+    private long lastReceivedNanos;
 
     /// When the session was last touched for this connection, and up to when a quorum knows of that.
     private long touchedNanos = Long.MIN_VALUE;
@@ -167,6 +168,16 @@ final class Client {
 
     long openedAtNanos() {
         return openedAtNanos;
+    }
+
+    /// Also for a request of a backlog, which may have arrived long before.
+    void onReceived(long nowNanos) {
+        lastReceivedNanos = nowNanos;
+    }
+
+    /// The client has sent all its pending requests before this time.
+    long lastReceivedNanos() {
+        return lastReceivedNanos;
     }
 
     void onRequest(long nowNanos, boolean isPing) {

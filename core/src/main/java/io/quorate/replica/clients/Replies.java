@@ -120,8 +120,9 @@ final class Replies {
         } else if (isDiskProbe(request) && !disk.hasProgressedSince(client.openedAtNanos())) {
             clients.send(client, ServerMessage.Reply.failed(xid, zxid(), ErrorCode.NO_NODE));
         } else if (SessionVoucher.isAskedBy(request) && client.lastConfirmedRequestNanos() != Long.MIN_VALUE) {
-            Response voucher =
-                    SessionVoucher.of(client.session(), clock.nowNanos() - client.lastConfirmedRequestNanos());
+            // Not up to now: the wait behind a slow write would count as the age of the confirmation.
+            long ageNanos = client.lastReceivedNanos() - client.lastConfirmedRequestNanos();
+            Response voucher = SessionVoucher.of(client.session(), ageNanos);
             clients.send(client, new ServerMessage.Reply(xid, zxid(), ErrorCode.OK, voucher));
         } else if (OperatorRequests.includes(client, request)) {
             clients.send(

@@ -290,6 +290,7 @@ public final class RequestPipeline {
         if (client == null || client.isClosing()) {
             return;
         }
+        client.onReceived(clock.nowNanos());
         if (!received.isBacklog()) {
             client.onRequest(clock.nowNanos(), received.xid() == ClientCodec.PING_XID);
         }

@@ -1,8 +1,8 @@
 package io.quorate.simulation.recipe;
 
 import io.quorate.recipe.Contender;
-import io.quorate.recipe.HolderQuery;
 import io.quorate.recipe.LockKind;
+import io.quorate.recipe.QueueQuery;
 import io.quorate.simulation.report.Guarantee;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -19,7 +19,7 @@ final class LockUser {
 
     private @Nullable Attempt attempt;
     private @Nullable GuardedWork work;
-    private @Nullable HolderQuery query;
+    private @Nullable QueueQuery query;
     private boolean waits;
     private boolean lost;
     private int connectionsAtGrant;
@@ -44,7 +44,7 @@ final class LockUser {
         }
         String path = Stage.pick(random, locks);
         if (random.nextInt(12) == 0) {
-            query = client.recipes.queryHolder(path);
+            query = client.recipes.queryQueue(path, 1);
             return;
         }
         LockKind kind = switch (path) {
@@ -108,7 +108,7 @@ final class LockUser {
     /// Called after each step of the process.
     void poll() {
         if (query != null && query.result().isDone()) {
-            Application.resultOf("a query of " + process, query.result()).ifPresent(leases::checkOwner);
+            Application.resultOf("a query of " + process, query.result()).forEach(leases::checkOwner);
             stage.count(Situation.HOLDER_QUERIED);
             query = null;
             rest();

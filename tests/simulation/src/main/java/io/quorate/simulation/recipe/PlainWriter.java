@@ -42,10 +42,10 @@ final class PlainWriter {
                 return;
             }
             if (random.nextInt(3) == 0) {
-                await(client.recipes.deleteTree(random.nextInt(4) == 0 ? PARENT : PATH), _ -> rest());
+                await(client.recipes.deleteTree(null, random.nextInt(4) == 0 ? PARENT : PATH), _ -> rest());
             } else {
                 await(
-                        client.recipes.read(PATH, false),
+                        client.recipes.read(null, PATH, false),
                         found -> write(
                                 found.map(data -> ((Response.Data) data).stat()).orElse(null)));
             }
@@ -54,7 +54,7 @@ final class PlainWriter {
 
     private void write(@Nullable Stat expected) {
         String text = client.process + "#" + writes++;
-        await(client.recipes.write(PATH, expected, text.getBytes(StandardCharsets.UTF_8)), outcome -> {
+        await(client.recipes.write(null, PATH, expected, text.getBytes(StandardCharsets.UTF_8)), outcome -> {
             boolean isConflict = outcome == ZnodeWrite.Outcome.CONFLICT;
             if (outcome != ZnodeWrite.Outcome.UNKNOWN && isConflict == committed.contains(text)) {
                 throw Guarantee.R_ONCE.violation("the write %s wrongly ends with %s", text, outcome);

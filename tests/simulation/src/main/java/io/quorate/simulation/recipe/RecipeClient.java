@@ -229,6 +229,11 @@ final class RecipeClient implements Environment, SimulatedSession.Listener {
     }
 
     @Override
+    public long lastZxid() {
+        return session.lastZxid();
+    }
+
+    @Override
     public void reconnect() {
         session.reconnect();
     }
@@ -285,11 +290,11 @@ final class RecipeClient implements Environment, SimulatedSession.Listener {
     }
 
     @Override
-    public void onExpired() {
+    public void onExpired(boolean isGivenUp) {
         report(() -> {
             process.note(() -> "has lost its session");
             connected = false;
-            recipes.onExpired();
+            recipes.onExpired(isGivenUp);
             if (!closed) {
                 session = new SimulatedSession(stage, process, host, this);
                 session.dial();

@@ -30,7 +30,7 @@ final class SimulatedSession {
 
         void onDisconnected();
 
-        void onExpired();
+        void onExpired(boolean isGivenUp);
 
         void onEvent(EventType type, String path, long zxid);
 
@@ -85,6 +85,10 @@ final class SimulatedSession {
     @Nullable
     Wire wire() {
         return wire;
+    }
+
+    long lastZxid() {
+        return lastZxid.value();
     }
 
     SessionWatches watches() {
@@ -210,7 +214,7 @@ final class SimulatedSession {
     private void onHandshake(Wire open, ConnectResponse response) {
         if (response.timeoutMillis() <= 0) {
             stage.count(Situation.SESSION_EXPIRED_BY_SERVERS);
-            expire();
+            expire(false);
             return;
         }
         id = response.session();
@@ -243,7 +247,7 @@ final class SimulatedSession {
                 id.equals(SessionId.NONE) ? Long.MAX_VALUE : lastReadNanos + grantedNanos / 3 * 4 - process.nanoTime();
         if (leftNanos <= 0) {
             stage.count(Situation.SESSION_GIVEN_UP_BY_CLIENT);
-            expire();
+            expire(true);
         } else if (++failures % Stage.SERVERS == 0) {
             fail(waiting, Reply.CONNECTION_LOSS);
             process.schedule(Math.min(leftNanos, pauseNanos()), this::dial);
@@ -257,10 +261,10 @@ final class SimulatedSession {
         return TimeUnit.MILLISECONDS.toNanos(millis / 2 + process.random().nextLong(millis / 2 + 1));
     }
 
-    private void expire() {
+    private void expire(boolean isGivenUp) {
         end();
         fail(waiting, ErrorCode.SESSION_EXPIRED.code());
-        listener.onExpired();
+        listener.onExpired(isGivenUp);
     }
 
     /// Closes the connection for good, and leaves the session to the servers.

@@ -1,0 +1,84 @@
+package io.quorate.client;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Turns the versions of `/zookeeper/config` into addresses for clients. Not thread-safe.
+///
+/// The first version yields none. An application may name only some servers on purpose, or reach them through a proxy.
+final class MemberWatch {
+    static final String PATH = "/zookeeper/config";
+
+    /// A line as servers write it. Its groups are the first host, and the addresses for plain and for TLS clients.
+    private static final Pattern MEMBER =
+            Pattern.compile("(?m)^server\\.\\d+=(\\[[^]]*]|[^:]+):[^;\\n]*;?([^;\\n]*);?(.*)$");
+
+    private final List<ServerAddress> given;
+    private final boolean usesTls;
+    private @Nullable String version;
+
+    MemberWatch(ClientSettings settings) {
+        given = settings.servers().servers();
+        usesTls = settings.tls() != null;
+    }
+
+    /// Whether `reconfig` can change this configuration. Other ensembles need no watch.
+    static boolean isDynamic(String config) {
+        return !versionOf(config).matches("0?");
+    }
+
+    private static String versionOf(String config) {
+        return config.lines()
+                .filter(line -> line.startsWith("version="))
+                .map(line -> line.substring("version=".length()).strip())
+                .findFirst()
+                .orElse("");
+    }
+
+    /// @param source the server that has sent the configuration
+    /// @return the addresses of all members; null if they have not changed
+    @Nullable
+    List<ServerAddress> onConfig(String config, ServerAddress source) {
+        String before = version;
+        version = versionOf(config);
+        if (before == null || before.equals(version)) {
+            return null;
+        }
+        Set<ServerAddress> addresses = new LinkedHashSet<>();
+        for (Matcher member = MEMBER.matcher(config); member.find(); ) {
+            String host = member.group(1).replaceAll("[\\[\\]]", "");
+            addresses.addAll(addressesOf(host, member.group(usesTls ? 3 : 2).strip()));
+        }
+        // On another machine, the servers' loopback address may belong to another ensemble.
+        addresses.removeIf(address -> isWildcard(address.host()) || (isLoopback(address) && !isLoopback(source)));
+        return List.copyOf(addresses);
+    }
+
+    private List<ServerAddress> addressesOf(String host, String text) {
+        if (!text.isEmpty()) {
+            try {
+                ServerAddress listed = ServerAddress.parse(text.contains(":") ? text : "0.0.0.0:" + text);
+                return List.of(isWildcard(listed.host()) ? new ServerAddress(host, listed.port()) : listed);
+            } catch (IllegalArgumentException ignored) {
+                // As if the line had no such address.
+            }
+        }
+        // The port is only in the member's own file. Usually all members have the same.
+        List<ServerAddress> guessed = new ArrayList<>();
+        given.forEach(address -> guessed.add(new ServerAddress(host, address.port())));
+        return guessed;
+    }
+
+    private static boolean isWildcard(String host) {
+        return host.matches("0\\.0\\.0\\.0|[0:]*:[0:]*");
+    }
+
+    private static boolean isLoopback(ServerAddress address) {
+        return address.host().matches("localhost|127\\.[\\d.]+|[0:]*:0*1");
+    }
+}

@@ -1,0 +1,133 @@
+package io.quorate.client;
+
+import io.quorate.model.Stat;
+import io.quorate.protocol.client.Response;
+import io.quorate.recipe.Change;
+import io.quorate.recipe.Contender;
+import io.quorate.recipe.Recipe;
+import io.quorate.recipe.Recipes;
+import io.quorate.recipe.TreeDeletion;
+import io.quorate.recipe.ZnodeWrite.Outcome;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Carries out the calls that {@link Znodes} and {@link Guard} have in common.
+final class ZnodeCalls {
+    private final RecipeCalls calls;
+
+    /// Null without a lease.
+    private final @Nullable Contender holder;
+
+    ZnodeCalls(RecipeCalls calls, @Nullable Contender holder) {
+        this.calls = calls;
+        this.holder = holder;
+    }
+
+    String outward(String path) {
+        return calls.outward(path);
+    }
+
+    Optional<ZnodeValue> read(String path) throws InterruptedException {
+        return readData(outward(path)).map(ZnodeCalls::value);
+    }
+
+    List<String> list(String path) throws InterruptedException {
+        String znode = outward(path);
+        return run(recipes -> recipes.read(holder, znode, true), znode).stream()
+                .flatMap(found -> ((Response.Names) found).names().stream())
+                .sorted()
+                .collect(Collectors.toUnmodifiableList());
+    }
+
+    boolean create(String path, ZnodeValue value) throws InterruptedException {
+        String znode = outward(path);
+        return readData(znode).isEmpty() && write(znode, null, value) != Outcome.CONFLICT;
+    }
+
+    void commit(List<Change> changes) throws InterruptedException {
+        String first = changes.get(0).path();
+        Outcome outcome = known(run(recipes -> recipes.commit(holder, changes), first), first);
+        if (outcome == Outcome.SAME_DATA && changes.stream().anyMatch(Change::hasVersion)) {
+            throw inDoubt(first, "the znodes have the new data, from this call or another");
+        }
+    }
+
+    ZnodeValue update(String path, Function<Optional<ZnodeValue>, ZnodeValue> function) throws InterruptedException {
+        Objects.requireNonNull(function, "function");
+        String znode = outward(path);
+        try (UpdateQueues.Turn turn = calls.updates.join(znode)) {
+            long beginNanos = System.nanoTime();
+            while (!turn.await()) {
+                calls.checkOutage(beginNanos, znode);
+            }
+            long warnNanos = System.nanoTime() + calls.requestTimeoutNanos();
+            while (true) {
+                Optional<Response.Data> found = readData(znode);
+                Stat stat = found.map(Response.Data::stat).orElse(null);
+                ZnodeValue next = turn.run(() -> function.apply(found.map(ZnodeCalls::value)));
+                Outcome outcome = write(znode, stat, Objects.requireNonNull(next, "the new value"));
+                if (outcome == Outcome.SAME_DATA) {
+                    throw inDoubt(znode, "the znode has the new data, from this call or another");
+                }
+                if (outcome == Outcome.WRITTEN) {
+                    return new ZnodeValue(next.bytes(), stat == null ? 0 : stat.version() + 1);
+                }
+                if (System.nanoTime() - warnNanos >= 0) {
+                    warnNanos = System.nanoTime() + calls.requestTimeoutNanos();
+                    calls.runner.log.warn(
+                            CoordinatorLog.Topic.FAILURE,
+                            "An update of " + path + " is still retrying, as other clients always write first. Let all"
+                                    + " writers take a lock, or interrupt the thread");
+                }
+            }
+        }
+    }
+
+    boolean deleteTree(String path) throws InterruptedException {
+        if (path.equals("/")) {
+            throw new IllegalArgumentException("/ cannot be deleted; name a znode below it");
+        }
+        String znode = outward(path);
+        TreeDeletion deletion = calls.start(recipes -> recipes.deleteTree(holder, znode));
+        long before = -1;
+        long deleted = 0;
+        while (deleted > before
+                && !calls.isDoneWithin(deletion.result(), deletion::cancel, calls.requestTimeoutNanos())) {
+            before = deleted;
+            deleted = calls.runner.call(ignored -> deletion.deleted());
+        }
+        return calls.await(deletion, znode, 0);
+    }
+
+    private Optional<Response.Data> readData(String znode) throws InterruptedException {
+        return run(recipes -> recipes.read(holder, znode, false), znode).map(Response.Data.class::cast);
+    }
+
+    private Outcome write(String znode, @Nullable Stat expected, ZnodeValue value) throws InterruptedException {
+        byte[] data = value.bytes();
+        return known(run(recipes -> recipes.write(holder, znode, expected, data), znode), znode);
+    }
+
+    private Outcome known(Outcome outcome, String znode) {
+        if (outcome == Outcome.UNKNOWN) {
+            throw inDoubt(znode, "later changes hide whether the write was applied");
+        }
+        return outcome;
+    }
+
+    private <T> T run(Function<Recipes, Recipe<T>> recipe, String znode) throws InterruptedException {
+        return calls.await(calls.start(recipe), znode);
+    }
+
+    private RequestException inDoubt(String znode, String finding) {
+        return RequestException.of(Failure.CONNECTION_LOSS, calls.inward(znode), "the reply was lost, and " + finding);
+    }
+
+    private static ZnodeValue value(Response.Data found) {
+        return new ZnodeValue(found.data(), found.stat().version());
+    }
+}

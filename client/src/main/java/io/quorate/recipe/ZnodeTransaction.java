@@ -1,0 +1,161 @@
+package io.quorate.recipe;
+
+import io.quorate.model.ErrorCode;
+import io.quorate.model.ZnodePath;
+import io.quorate.protocol.client.Request;
+import io.quorate.recipe.ZnodeWrite.Outcome;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Applies changes in one txn, with the persistent parents that they need, at most once. It reads nothing beforehand,
+/// so writes of other clients cannot starve it. It fails with the error of the first change that the servers reject.
+///
+/// After a lost reply it repeats the txn only if a znode shows that the txn was not applied: see {@link LostWrite}.
+public final class ZnodeTransaction extends Recipe<Outcome> {
+    private final List<Change> changes;
+
+    /// The znodes that the last survey has not found. All others are assumed to exist.
+    private final Set<String> missing = new HashSet<>();
+
+    private final List<Request> operations = new ArrayList<>();
+
+    /// The indexes of the operations that were chosen by `missing`.
+    private final Set<Integer> guessed = new HashSet<>();
+
+    private boolean needsSurvey;
+    private boolean isInDoubt;
+
+    // When the last attempt was sent.
+    private long zxidBefore;
+    private long sessionsGivenUp;
+
+    ZnodeTransaction(Link link, List<Change> changes) {
+        super(link, changes.get(0).path());
+        this.changes = List.copyOf(changes);
+    }
+
+    @Override
+    void advance() {
+        if (isInDoubt) {
+            send(Requests.emptyWrite(path), barrier -> {
+                if (!barrier.isTemporary()) {
+                    survey();
+                }
+            });
+        } else if (needsSurvey) {
+            survey();
+        } else {
+            write();
+        }
+    }
+
+    private void write() {
+        plan();
+        zxidBefore = link.environment.lastZxid();
+        sessionsGivenUp = link.sessionsGivenUp;
+        // Servers take a check only in a multi.
+        boolean isPlain = operations.size() == 1 && !(operations.get(0) instanceof Request.Check);
+        send(isPlain ? operations.get(0) : Requests.multi(operations.toArray(Request[]::new)), this::onWritten);
+    }
+
+    private void plan() {
+        operations.clear();
+        guessed.clear();
+        Set<String> absent = new HashSet<>(missing);
+        for (Change change : changes) {
+            String znode = change.path();
+            if (change.kind() == Change.Kind.CREATE || (change.mayCreate() && absent.contains(znode))) {
+                createWithParents(znode, change.data(), absent, change.kind() != Change.Kind.CREATE);
+            } else if (change.kind() == Change.Kind.SET) {
+                add(new Request.SetData(znode, change.data(), change.version()), change.mayCreate());
+            } else if (change.kind() == Change.Kind.DELETE) {
+                add(new Request.Delete(znode, change.version()), false);
+                absent.add(znode);
+            } else {
+                add(new Request.Check(znode, change.version()), false);
+            }
+        }
+    }
+
+    private void createWithParents(String znode, byte[] data, Set<String> absent, boolean isGuessed) {
+        if (!znode.equals(ZnodePath.ROOT) && absent.contains(ZnodePath.parent(znode))) {
+            createWithParents(ZnodePath.parent(znode), new byte[0], absent, true);
+        }
+        add(Requests.create(znode, data, link.acl, Requests.PERSISTENT), isGuessed);
+        absent.remove(znode);
+    }
+
+    private void add(Request operation, boolean isGuessed) {
+        if (isGuessed) {
+            guessed.add(operations.size());
+        }
+        operations.add(operation);
+    }
+
+    private void onWritten(Reply reply) {
+        int index = Math.max(0, reply.failedOperation());
+        Request failed = operations.get(index);
+        long bytes = changes.stream().mapToLong(change -> change.data().length).sum();
+        if (reply.isOk()) {
+            finishWith(Outcome.WRITTEN);
+        } else if (reply.isTemporary() && bytes > Requests.MAX_REPEATED_BYTES) {
+            finishWithFailure(new RecipeFailure(reply.code(), path, Requests.mayBeTooLarge(bytes)));
+        } else if (reply.isTemporary()) {
+            isInDoubt = true;
+        } else if ((reply.is(ErrorCode.NO_NODE) && (guessed.contains(index) || failed instanceof Request.Create))
+                || (reply.is(ErrorCode.NODE_EXISTS) && guessed.contains(index))) {
+            needsSurvey = true;
+        } else {
+            failUnlessTemporary(reply, String.valueOf(failed.path()));
+        }
+    }
+
+    /// Looks at the znodes of the changes, and at their ancestors.
+    private void survey() {
+        Set<String> znodes = new LinkedHashSet<>();
+        Set<String> written = new HashSet<>();
+        for (Change change : changes) {
+            written.add(change.path());
+            for (String znode = change.path(); znodes.add(znode) && !znode.equals(ZnodePath.ROOT); ) {
+                znode = ZnodePath.parent(znode);
+            }
+        }
+        Map<String, Reply> found = new HashMap<>();
+        for (String znode : znodes) {
+            boolean needsData = isInDoubt && written.contains(znode);
+            send(needsData ? Requests.getData(znode) : Requests.exists(znode), reply -> {
+                if (!reply.isTemporary()) {
+                    found.put(znode, reply);
+                }
+                if (found.size() == znodes.size()) {
+                    onSurvey(found);
+                }
+            });
+        }
+    }
+
+    private void onSurvey(Map<String, Reply> found) {
+        if (isInDoubt) {
+            LostWrite lost = new LostWrite(operations, zxidBefore, found);
+            if (!lost.wasNotApplied()) {
+                finishWith(lost.matches() ? Outcome.SAME_DATA : Outcome.UNKNOWN);
+            } else if (sessionsGivenUp != link.sessionsGivenUp) {
+                // The servers may still have that session, and its write may still arrive.
+                finishWith(Outcome.UNKNOWN);
+            }
+        }
+        isInDoubt = false;
+        needsSurvey = false;
+        missing.clear();
+        found.forEach((znode, reply) -> {
+            if (reply.is(ErrorCode.NO_NODE)) {
+                missing.add(znode);
+            }
+        });
+    }
+}

@@ -24,7 +24,7 @@ public class Election {
             client.start();
             while (true) {
                 System.out.println("Campaigning.");
-                try (var latch = new LeaderLatch(client, "/examples/leader", name)) {
+                try (var latch = new LeaderLatch(client, "/elections/example", name)) {
                     latch.start();
                     latch.await();
                     lead(client, latch, name);
@@ -42,7 +42,7 @@ public class Election {
         client.getData().storingStatIn(stat).forPath(znode);
         System.out.println("Elected with token " + stat.getCzxid() + ".");
         if (client.checkExists().forPath(REPORT) == null) {
-            client.create().forPath(REPORT, new byte[0]);
+            client.create().creatingParentsIfNeeded().forPath(REPORT, new byte[0]);
         }
         // hasLeadership() can be out of date, so each write checks the znode, too.
         while (latch.hasLeadership()) {

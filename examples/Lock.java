@@ -19,7 +19,7 @@ public class Lock {
         try (var client = CuratorFrameworkFactory.newClient(servers, 10_000, 10_000, new RetryNTimes(3, 1000))) {
             client.start();
             System.out.println("Waiting for the lock.");
-            var lock = new InterProcessMutex(client, "/examples/lock") {
+            var lock = new InterProcessMutex(client, "/locks/example") {
                 String znode() {
                     return getLockPath();
                 }
@@ -47,7 +47,7 @@ public class Lock {
         client.getData().storingStatIn(stat).forPath(znode);
         System.out.println("Acquired the lock with token " + stat.getCzxid() + ". Press Enter to release it.");
         if (client.checkExists().forPath(COUNTER) == null) {
-            client.create().forPath(COUNTER, "0".getBytes(UTF_8));
+            client.create().creatingParentsIfNeeded().forPath(COUNTER, "0".getBytes(UTF_8));
         }
         long count = Long.parseLong(new String(client.getData().forPath(COUNTER), UTF_8));
         do {

@@ -48,7 +48,7 @@ client.start()
 try:
     while True:
         print("Campaigning.", flush=True)
-        election = client.Election("/examples/kazoo/leader", name)
+        election = client.Election("/elections/kazoo-example", name)
         election.run(lead, election)
 except KeyboardInterrupt:
     pass

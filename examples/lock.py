@@ -41,7 +41,7 @@ client = KazooClient(sys.argv[1] if len(sys.argv) > 1 else "127.0.0.1:2181,127.0
 client.start()
 try:
     print("Waiting for the lock.", flush=True)
-    lock = client.Lock("/examples/kazoo/lock")
+    lock = client.Lock("/locks/kazoo-example")
     lock.acquire()
     try:
         count(f"{lock.path}/{lock.node}")

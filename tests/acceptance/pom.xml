@@ -69,6 +69,13 @@
       <type>pom</type>
       <scope>test</scope>
     </dependency>
+    <!-- Only to compile the manual's snippet for Spring. -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-context</artifactId>
+      <version>${spring.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- The simulation's clients, reference model and checkers also verify histories of real servers. -->
     <dependency>
       <groupId>io.quorate</groupId>

@@ -1,10 +1,8 @@
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.quorate.client.Coordinator;
 import io.quorate.client.Election;
-import io.quorate.client.Guard;
 import io.quorate.client.Lease;
 import io.quorate.client.LeaseLostException;
+import io.quorate.client.ZnodeValue;
 import java.time.Duration;
 
 /// An election with Quorate's client. Needs `./quorate install` in a checkout, and a JDK 11 or newer in JAVA_HOME.
@@ -23,28 +21,21 @@ public class ElectionExample {
         String name = args[1];
         var builder = Coordinator.builder(args[0]).sessionTimeout(Duration.ofSeconds(10));
         try (Coordinator coordinator = builder.connect()) {
-            Election election = coordinator.election("/examples/leader");
+            Election election = coordinator.election("/elections/example");
             election.observe().onChange(id -> System.out.println("Last known leader: " + id.orElse("none")));
             while (true) {
                 System.out.println("Campaigning.");
                 try (Lease lease = election.campaign(name)) {
                     System.out.println("Elected with token " + lease.fencingToken() + ".");
-                    lead(lease.guard(), name);
+                    do {
+                        lease.guard().set(REPORT, ZnodeValue.of(name));
+                        System.out.println("Wrote a report.");
+                    } while (!lease.awaitEnd(Duration.ofMillis(500)));
                 } catch (LeaseLostException e) {
-                    System.out.println("No longer the leader.");
+                    // The lease has ended during a write.
                 }
+                System.out.println("No longer the leader.");
             }
-        }
-    }
-
-    static void lead(Guard guard, String name) throws InterruptedException {
-        if (guard.getData(REPORT).isEmpty()) {
-            guard.create(REPORT, new byte[0]);
-        }
-        while (true) {
-            guard.setData(REPORT, name.getBytes(UTF_8));
-            System.out.println("Wrote a report.");
-            Thread.sleep(500);
         }
     }
 }

@@ -1,9 +1,8 @@
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.quorate.client.Coordinator;
 import io.quorate.client.Guard;
 import io.quorate.client.Lease;
 import io.quorate.client.LeaseLostException;
+import io.quorate.client.ZnodeValue;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -22,7 +21,7 @@ public class LockExample {
         var builder = Coordinator.builder(args[0]).sessionTimeout(Duration.ofSeconds(10));
         try (Coordinator coordinator = builder.connect()) {
             System.out.println("Waiting for the lock.");
-            try (Lease lease = coordinator.lock("/examples/lock").acquire()) {
+            try (Lease lease = coordinator.lock("/locks/example").acquire()) {
                 long token = lease.fencingToken();
                 System.out.println("Acquired the lock with token " + token + ". Press Enter to release it.");
                 count(lease.guard());
@@ -36,12 +35,9 @@ public class LockExample {
 
     /// The server carries out a guard's writes only while the holder's znode exists.
     static void count(Guard guard) throws InterruptedException, IOException {
-        if (guard.getData(COUNTER).isEmpty()) {
-            guard.create(COUNTER, "0".getBytes(UTF_8));
-        }
-        long count = Long.parseLong(new String(guard.getData(COUNTER).orElseThrow(), UTF_8));
+        long count = Long.parseLong(guard.read(COUNTER).map(ZnodeValue::text).orElse("0"));
         do {
-            guard.setData(COUNTER, Long.toString(++count).getBytes(UTF_8));
+            guard.set(COUNTER, ZnodeValue.of(Long.toString(++count)));
             System.out.println("Counted " + count + ".");
             Thread.sleep(500);
         } while (System.in.available() == 0);

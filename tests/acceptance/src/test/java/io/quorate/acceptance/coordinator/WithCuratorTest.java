@@ -3,6 +3,7 @@ package io.quorate.acceptance.coordinator;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.quorate.client.Election;
@@ -215,5 +216,50 @@ final class WithCuratorTest extends OnBothServers {
                         .extracting("id", "payload")
                         .containsExactly(tuple("c", "blue")));
         Eventually.holds("the view follows", () -> view.get().equals(List.of(full.withPayload("\"blue\""))));
+    }
+
+    /// The payload of a consumer that uses Curator.
+    public record Details(String zone) {}
+
+    @Test
+    void aTypedConsumerReadsAPayloadOnlyIfItNamesTheClass() throws Exception {
+        Registry registry = connect().registry(path);
+        ServiceDiscovery<Details> discovery = closing(ServiceDiscoveryBuilder.builder(Details.class)
+                .client(curator)
+                .basePath(path)
+                .build());
+        discovery.start();
+        ServiceCache<Details> cache =
+                discovery.serviceCacheBuilder().name("orders").build();
+        cache.start();
+        String typed = "{\"@class\":\"" + Details.class.getName() + "\",\"zone\":\"a\"}";
+        var expected = List.of(tuple("plain", null), tuple("typed", new Details("a")));
+
+        // The Spring starter registers no payload either.
+        Registration _ = registry.register("orders", ServiceInstance.of("plain", "10.0.0.1", 80));
+        Registration _ = registry.register(
+                "orders", ServiceInstance.of("typed", "10.0.0.2", 80).withPayload(typed));
+
+        assertThat(discovery.queryForInstances("orders"))
+                .extracting("id", "payload")
+                .containsExactlyInAnyOrderElementsOf(expected);
+        Eventually.passes(
+                "Curator's cache follows",
+                () -> assertThat(cache.getInstances())
+                        .extracting("id", "payload")
+                        .containsExactlyInAnyOrderElementsOf(expected));
+
+        for (String untyped : List.of("{\"zone\":\"a\"}", "\"blue\"")) {
+            ServiceInstance instance =
+                    ServiceInstance.of("untyped", "10.0.0.3", 80).withPayload(untyped);
+            try (Registration _ = registry.register("payments", instance)) {
+                assertThatThrownBy(() -> discovery.queryForInstances("payments"))
+                        .isInstanceOf(ClassCastException.class);
+            }
+        }
+        Registration _ = registry.register(
+                "payments",
+                ServiceInstance.of("unknown", "10.0.0.4", 80).withPayload("{\"@class\":\"example.Missing\"}"));
+        assertThatThrownBy(() -> discovery.queryForInstances("payments")).hasMessageContaining("example.Missing");
     }
 }

@@ -26,7 +26,14 @@ enum Library {
         return this == QUORATE ? 21 : 17;
     }
 
-    /// The path of a znode of the lock or the election.
+    /// The path of the lock or the election.
+    ///
+    /// @param parent `/locks` or `/elections`
+    String queue(String parent) {
+        return parent + (this == KAZOO ? "/kazoo-example" : "/example");
+    }
+
+    /// The path of a znode that the holder writes.
     String path(String name) {
         return (this == KAZOO ? "/examples/kazoo/" : "/examples/") + name;
     }

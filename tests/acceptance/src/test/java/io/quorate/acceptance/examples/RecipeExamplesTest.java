@@ -81,7 +81,7 @@ final class RecipeExamplesTest extends OnTestbed {
     @ParameterizedTest
     @EnumSource
     void aLockIsLostByExpiryAndByDeletionAndNoNumberIsCountedTwice(Library library) throws Exception {
-        String lock = library.path("lock");
+        String lock = library.queue("/locks");
         RunningExample expired = start(library, "Lock");
         expired.await("Counted");
         RunningExample deleted = start(library, "Lock");
@@ -104,17 +104,18 @@ final class RecipeExamplesTest extends OnTestbed {
         assertThat(last.lines()).endsWith("Released the lock.");
         List<RunningExample> holders = List.of(expired, deleted, last);
         assertThat(numbers(holders, "Acquired")).hasSize(3).isSorted().doesNotHaveDuplicates();
-        // A write may lose its reply, so the output can have gaps. The version counts all writes.
+        // A write may lose its reply, so the output can have gaps. The version counts all writes,
+        // except that Quorate's example creates the znode with its first number.
         List<Long> counted = numbers(holders, "Counted");
         assertThat(counted).isSorted().doesNotHaveDuplicates();
         assertThat(operator.exists(library.path("counter"), false).getVersion())
-                .isEqualTo(counted.getLast().intValue());
+                .isEqualTo(counted.getLast().intValue() - (library == Library.QUORATE ? 1 : 0));
     }
 
     @ParameterizedTest
     @EnumSource
     void aFormerLeaderWritesNothingAndCampaignsAgain(Library library) throws Exception {
-        String election = library.path("leader");
+        String election = library.queue("/elections");
         String report = library.path("report");
         RunningExample one = start(library, "Election", "host-1");
         one.await("Wrote");

@@ -1,98 +1,53 @@
 package io.quorate.acceptance.examples;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.InteractiveProcess;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.StockClient;
-import io.quorate.client.Client;
-import io.quorate.client.ClientSettings;
-import io.quorate.client.ConnectString;
 import io.quorate.client.Coordinator;
-import io.quorate.client.CreateMode;
 import io.quorate.client.Lease;
 import io.quorate.client.LeaseLostException;
-import io.quorate.model.Acl;
+import io.quorate.client.Registration;
+import io.quorate.client.Registry;
+import io.quorate.client.ServiceInstance;
+import io.quorate.client.ZnodeValue;
+import io.quorate.client.Znodes;
+import io.quorate.harness.Eventually;
 import io.quorate.test.Zk;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.junit.jupiter.api.Test;
 
-/// The code and the claims of `docs/recipes.md`, in both languages.
+/// The claims of `docs/recipes.md`. {@link SnippetsTest} compiles its code.
 final class RecipesPageTest extends OnTestbed {
-    private static final Path DOCS = Archive.CHECKOUT.resolve("docs");
-    private static final Path THIS_FILE = Archive.CHECKOUT.resolve(
-            "tests/acceptance/src/test/java/io/quorate/acceptance/examples/RecipesPageTest.java");
-    private static final Pattern PART =
-            Pattern.compile("(?ms)]\\((\\.\\./examples/[^)]+)\\)|^```\\w+\\n(.*?)^```$|^## ");
-
-    private record Excerpt(Path source, String code) {}
-
     private interface Contender {
         boolean tryAcquire(String path) throws Exception;
     }
 
     @Test
-    void eachCodeBlockIsAnExcerptOfAFileThatIsRun() throws IOException {
-        List<Excerpt> excerpts = excerpts("recipes.md");
-        for (Excerpt excerpt : excerpts) {
-            assertThat(withoutComments(Files.readString(excerpt.source())))
-                    .as("%s", excerpt.source())
-                    .contains(excerpt.code());
-        }
+    void bothLanguagesShowTheSameExcerptsOfEachExample() throws IOException {
+        List<Snippet> snippets = Snippet.of("docs/recipes.md");
+        assertThat(snippets)
+                .filteredOn(snippet -> snippet.example() == null)
+                .as("code that is in no example, and that SnippetsTest does not run")
+                .allMatch(snippet -> snippet.language().equals("java"));
         for (Library library : Library.values()) {
-            assertThat(excerpts)
-                    .extracting(Excerpt::source)
+            assertThat(snippets)
+                    .extracting(Snippet::example)
                     .contains(library.source("Lock"), library.source("Election"), library.source("Registry"));
         }
-        assertThat(excerpts("recipes.zh-CN.md")).isEqualTo(excerpts);
-    }
-
-    /// A block belongs to the last example that its section has linked, or else to this file.
-    private static List<Excerpt> excerpts(String page) throws IOException {
-        var excerpts = new ArrayList<Excerpt>();
-        Path source = THIS_FILE;
-        for (Matcher part = PART.matcher(Files.readString(DOCS.resolve(page))); part.find(); ) {
-            if (part.group(2) != null) {
-                excerpts.add(new Excerpt(source, withoutComments(part.group(2))));
-            } else {
-                source = part.group(1) == null
-                        ? THIS_FILE
-                        : DOCS.resolve(part.group(1)).normalize();
-            }
-        }
-        return excerpts;
-    }
-
-    /// Also without indentation and empty lines. Each page has comments in its own language.
-    private static String withoutComments(String code) {
-        return code.lines()
-                .map(line -> line.replaceFirst("(^|\\s)(//|#).*", "").strip())
-                .filter(line -> !line.isEmpty())
-                .collect(Collectors.joining("\n", "\n", "\n"));
-    }
-
-    @Test
-    void thePlainClientWritesAndReads() throws InterruptedException {
-        String servers = startServer().connectString();
-        try (Client client = Client.open(ClientSettings.of(ConnectString.parse(servers)), event -> {})) {
-            Client.await(client.create("/greeting", "hello".getBytes(UTF_8), Acl.OPEN, CreateMode.PERSISTENT, 0));
-            byte[] greeting = Client.await(client.getData("/greeting", false)).data();
-            assertThat(greeting).asString(UTF_8).isEqualTo("hello");
-        }
+        assertThat(Snippet.of("docs/recipes.zh-CN.md"))
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("place")
+                .isEqualTo(snippets);
     }
 
     @Test
@@ -117,7 +72,8 @@ final class RecipesPageTest extends OnTestbed {
     /// Tries each pair of locks, and lists those in which the second contender does not wait.
     @Test
     void locksOfDifferentLibrariesMixAsThePageSays() throws Exception {
-        String servers = startServer().connectString();
+        Zk zk = startServer();
+        String servers = zk.connectString();
         Coordinator coordinator = testbed.closing(Coordinator.connect(servers));
         var curator = testbed.closing(StockClient.curator(servers));
         var kazoo = testbed.closing(
@@ -160,6 +116,41 @@ final class RecipesPageTest extends OnTestbed {
         // Kazoo's election is its lock.
         testbed.closing(coordinator.election("/leader").campaign("java"));
         assertThat(ask(kazoo, "/leader")).isTrue();
+
+        kazooOutlastsASweepOnlyOnAPersistentPath(zk, coordinator, kazoo);
+    }
+
+    /// Kazoo creates the path of a `Lock` only at its first use, and ends a `ChildrenWatch` whose path is deleted.
+    private static void kazooOutlastsASweepOnlyOnAPersistentPath(
+            Zk zk, Coordinator coordinator, InteractiveProcess kazoo) throws InterruptedException {
+        Znodes znodes = coordinator.znodes();
+        assertThat(znodes.create("/persistent", ZnodeValue.of(""))).isTrue();
+        assertThat(znodes.create("/services/orders", ZnodeValue.of(""))).isTrue();
+        Registry registry = coordinator.registry("/services");
+        try (Lease _ = coordinator.lock("/container").acquire();
+                Lease _ = coordinator.lock("/persistent").acquire();
+                Lease _ = coordinator.lock("/visible").visibleToKazoo().acquire();
+                Registration _ = registry.register("orders", ServiceInstance.of("a", "127.0.0.1", 80))) {
+            assertThat(reuseLocks(kazoo)).containsExactly("false", "false", "false");
+            assertThat(reply(kazoo, "watch /services/orders")).isEqualTo("a");
+        }
+
+        Eventually.holds("the container is deleted", () -> {
+            zk.advance(Duration.ofMinutes(2));
+            return znodes.read("/container").isEmpty();
+        });
+
+        assertThat(reuseLocks(kazoo)).containsExactly("NoNodeError", "true", "true");
+        Registration _ = registry.register("orders", ServiceInstance.of("b", "127.0.0.1", 80));
+        Eventually.holds(
+                "kazoo sees the new instance",
+                () -> reply(kazoo, "watch /services/orders").equals("b"));
+    }
+
+    private static List<String> reuseLocks(InteractiveProcess kazoo) {
+        return Stream.of("/container -lock-", "/persistent -lock-", "/visible")
+                .map(lock -> reply(kazoo, "reuse " + lock))
+                .toList();
     }
 
     /// With long sessions, no client gives up because the machine is busy.
@@ -171,7 +162,11 @@ final class RecipesPageTest extends OnTestbed {
     }
 
     private static boolean ask(InteractiveProcess kazoo, String line) {
+        return Boolean.parseBoolean(reply(kazoo, "take " + line));
+    }
+
+    private static String reply(InteractiveProcess kazoo, String line) {
         kazoo.send(line);
-        return Boolean.parseBoolean(kazoo.next().orElseThrow());
+        return kazoo.next().orElseThrow();
     }
 }

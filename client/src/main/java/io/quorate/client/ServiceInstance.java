@@ -108,7 +108,7 @@ public final class ServiceInstance {
             return new ServiceInstance(id, address, port, sslPort, enabled, value);
         } catch (JsonReader.MalformedException e) {
             throw new IllegalArgumentException(
-                    "The payload must be JSON, such as {\"zone\":\"a\"} or a text in quotes: " + e.getMessage() + ".");
+                    "The payload must be JSON, such as an object or a text in quotes: " + e.getMessage() + ".");
         }
     }
 

@@ -1,11 +1,11 @@
 package io.quorate.client;
 
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
@@ -18,12 +18,14 @@ final class Callbacks {
     private static final String NAME = "coordinator-callback";
 
     /// Starting thousands of platform threads takes seconds, which a holder that has lost its lease does not have. But
-    /// virtual threads can wait for the application's own, so they are only for the callbacks beyond this number.
+    /// virtual threads can wait for the application's own, so they are only for lost leases beyond this number.
     private static final int MAX_PLATFORM_THREADS = 64;
 
     private static final long KEEP_ALIVE_SECONDS = 60;
 
-    private final ExecutorService threads = new ThreadPoolExecutor(
+    private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.factory(NAME));
+
+    private final ExecutorService lossThreads = new ThreadPoolExecutor(
             0,
             VirtualThreads.FACTORY == null ? Integer.MAX_VALUE : MAX_PLATFORM_THREADS,
             KEEP_ALIVE_SECONDS,
@@ -92,11 +94,13 @@ final class Callbacks {
     }
 
     private void start(Runnable callback) {
+        boolean isLoss = callback instanceof LossCallback;
         try {
-            threads.execute(callback);
+            (isLoss ? lossThreads : threads).execute(callback);
         } catch (RejectedExecutionException ignored) {
             // All platform threads are busy, or the coordinator is closed.
-            Objects.requireNonNullElse(VirtualThreads.FACTORY, Daemons.factory(NAME))
+            ThreadFactory virtual = isLoss ? VirtualThreads.FACTORY : null;
+            (virtual == null ? Daemons.factory(NAME) : virtual)
                     .newThread(callback)
                     .start();
         }
@@ -111,6 +115,7 @@ final class Callbacks {
     /// @return completes when the callbacks of lost leases have returned, except for the one that calls this
     CompletableFuture<Void> close() {
         threads.shutdown();
+        lossThreads.shutdown();
         return CompletableFuture.allOf(losses.stream()
                 .filter(loss -> !Thread.currentThread().equals(loss.thread))
                 .map(loss -> loss.returned)

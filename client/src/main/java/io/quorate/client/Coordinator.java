@@ -28,7 +28,10 @@ import java.util.function.Consumer;
 /// A coordinator outlives its sessions. When one ends, its leases are lost; waiters queue again, registrations come
 /// back, and views continue. Use one coordinator for a process; it and all that it returns are thread-safe.
 ///
-/// If `reconfig` changes the members of the ensemble, it also connects to those that it was not given.
+/// If it was given the address of a member, and `reconfig` changes the members, it also connects to the others.
+///
+/// If an `Error`, such as a full heap, interrupts one of its own steps, the coordinator closes: leases are lost,
+/// calls fail, and the {@link #status} is `CLOSED`.
 ///
 /// Paths are relative to the chroot. Missing parents are created, the chroot too. An invalid path causes an
 /// `IllegalArgumentException`, an error of the servers a {@link RequestException}, and a call that needs the servers
@@ -174,13 +177,19 @@ public final class Coordinator implements AutoCloseable {
     @Override
     public void close() {
         CompletableFuture<Void> left = calls.runner.call(Recipes::close);
-        // An interrupt must not cut the holders' time short.
-        CompletableFuture.allOf(left, calls.callbacks.close())
-                .completeOnTimeout(null, calls.runner.call(Recipes::marginNanos), TimeUnit.NANOSECONDS)
-                .join();
+        CompletableFuture<Void> stopped = CompletableFuture.allOf(left, calls.callbacks.close());
+        long endNanos = System.nanoTime() + calls.runner.call(Recipes::marginNanos);
+        // An interrupt must neither cut the holders' time short, nor leave the locks to the session timeout.
+        boolean interrupted = false;
+        while (!stopped.isDone() && endNanos - System.nanoTime() > 0) {
+            try {
+                calls.isDoneWithin(stopped, () -> {}, endNanos - System.nanoTime());
+            } catch (InterruptedException ignored) {
+                interrupted = true;
+            }
+        }
         calls.runner.stop();
-        // An interrupted thread would not wait until the request is sent, and leave its locks to the session timeout.
-        boolean interrupted = Thread.interrupted();
+        interrupted |= Thread.interrupted();
         calls.runner.session().close();
         if (interrupted) {
             Thread.currentThread().interrupt();

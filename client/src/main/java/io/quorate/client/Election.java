@@ -52,7 +52,7 @@ public final class Election {
     }
 
     /// The ids of all candidates, in the order in which they lead: the first is the leader. The list may already be
-    /// outdated. Of several threads that campaign through one coordinator, it has only the first.
+    /// outdated. Threads that campaign with one id through one coordinator are listed once.
     ///
     /// @throws RequestException if no server answers within the request timeout
     public List<String> candidates() throws InterruptedException {

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -50,7 +51,7 @@ final class HostAddresses {
         List<InetAddress> last = sorted();
         try {
             return startLookup().get(last.isEmpty() ? nanos : nanos / 4, TimeUnit.NANOSECONDS);
-        } catch (ExecutionException | TimeoutException | InterruptedException e) {
+        } catch (ExecutionException | TimeoutException | InterruptedException | CancellationException e) {
             if (!last.isEmpty()) {
                 return last;
             }
@@ -63,7 +64,12 @@ final class HostAddresses {
         if (running == null || running.isDone()) {
             running = new FutureTask<>(this::resolve);
             lookup = running;
-            Daemons.start("client-lookup", running);
+            try {
+                Daemons.start("client-lookup", running);
+            } catch (OutOfMemoryError ignored) {
+                // Without a thread, the last addresses must do.
+                running.cancel(false);
+            }
         }
         return running;
     }

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Turns the versions of `/zookeeper/config` into addresses for clients. Not thread-safe.
 ///
-/// The first version yields none. An application may name only some servers on purpose, or reach them through a proxy.
+/// The first version yields none: an application may name only some servers on purpose. No version does unless the
+/// application has named a member. Behind a proxy, the members' names may be unreachable, or lead to another ensemble.
 final class MemberWatch {
     static final String PATH = "/zookeeper/config";
 
@@ -21,6 +22,7 @@ final class MemberWatch {
     private final List<ServerAddress> given;
     private final boolean usesTls;
     private @Nullable String version;
+    private boolean namesMember;
 
     MemberWatch(ClientSettings settings) {
         given = settings.servers().servers();
@@ -40,15 +42,10 @@ final class MemberWatch {
                 .orElse("");
     }
 
-    /// @param source the server that has sent the configuration
-    /// @return the addresses of all members; null if they have not changed
+    /// @param source the server that has sent the configuration, with its IP address as the host
+    /// @return the addresses of all members; null if there are no new ones to use
     @Nullable
     List<ServerAddress> onConfig(String config, ServerAddress source) {
-        String before = version;
-        version = versionOf(config);
-        if (before == null || before.equals(version)) {
-            return null;
-        }
         Set<ServerAddress> addresses = new LinkedHashSet<>();
         for (Matcher member = MEMBER.matcher(config); member.find(); ) {
             String host = member.group(1).replaceAll("[\\[\\]]", "");
@@ -56,7 +53,16 @@ final class MemberWatch {
         }
         // On another machine, the servers' loopback address may belong to another ensemble.
         addresses.removeIf(address -> isWildcard(address.host()) || (isLoopback(address) && !isLoopback(source)));
-        return List.copyOf(addresses);
+        namesMember |= addresses.stream()
+                .anyMatch(member -> isSame(member, source) || given.stream().anyMatch(one -> isSame(member, one)));
+        String before = version;
+        version = versionOf(config);
+        return before == null || before.equals(version) || !namesMember ? null : List.copyOf(addresses);
+    }
+
+    private static boolean isSame(ServerAddress one, ServerAddress other) {
+        return one.port() == other.port()
+                && (one.host().equalsIgnoreCase(other.host()) || (isLoopback(one) && isLoopback(other)));
     }
 
     private List<ServerAddress> addressesOf(String host, String text) {

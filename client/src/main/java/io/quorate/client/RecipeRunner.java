@@ -65,6 +65,12 @@ final class RecipeRunner implements Environment, Session.Listener {
     private int failedSessions;
     private boolean closed;
 
+    /// What has stopped a recipe in the middle of a step, until all callers and holders know of it.
+    private @Nullable Throwable broken;
+
+    /// The tasks of {@link #runLater}, which keep the timer alive.
+    private int retries;
+
     /// The highest zxid of the previous session, until a server has accepted the next one.
     private long formerZxid;
 
@@ -115,7 +121,9 @@ final class RecipeRunner implements Environment, Session.Listener {
         try {
             return action.apply(recipes);
         } catch (Error e) {
-            abort(e);
+            // This thread may have no stack left, so the timer's thread tells the others.
+            broken = e;
+            schedule(0, () -> {});
             throw e;
         } finally {
             unlockAndFlush();
@@ -127,7 +135,9 @@ final class RecipeRunner implements Environment, Session.Listener {
         try {
             action.run();
         } catch (Error e) {
-            abort(e);
+            // This thread may have no stack left, so the timer's thread tells the others.
+            broken = e;
+            schedule(0, () -> {});
             throw e;
         } finally {
             unlockAndFlush();
@@ -155,22 +165,39 @@ final class RecipeRunner implements Environment, Session.Listener {
         closed = true;
         status.onClosed();
         var unused = recipes.close();
-        timer.shutdownNow();
+        stopIdleTimer();
+    }
+
+    private void stopIdleTimer() {
+        if (closed && retries == 0) {
+            timer.shutdownNow();
+        }
     }
 
     /// For threads without a caller.
     private void react(Runnable action) {
+        Throwable failure;
         lock.lock();
         try {
-            if (!closed) {
-                action.run();
-                status.setSilent(recipes.isSilent());
+            try {
+                if (!closed && broken == null) {
+                    action.run();
+                    status.setSilent(recipes.isSilent());
+                }
+            } catch (RuntimeException | Error e) {
+                broken = e;
             }
-        } catch (RuntimeException | Error e) {
-            abort(e);
-            Daemons.report(e);
+            failure = broken;
+            broken = null;
+            if (failure != null) {
+                abort(failure);
+            }
         } finally {
             unlockAndFlush();
+        }
+        if (failure != null) {
+            // Not under the lock: the handler may exit, and a shutdown hook may then close the coordinator.
+            Daemons.report(failure);
         }
     }
 
@@ -200,18 +227,35 @@ final class RecipeRunner implements Environment, Session.Listener {
         }
     }
 
-    /// Runs a task on the timer's thread, unless the coordinator is closed by then.
+    /// Runs a task on the timer's thread after a short pause, even if the coordinator is closed by then.
     void runLater(Runnable task) {
-        run(() -> schedule(RETRY_NANOS, task));
+        run(() -> {
+            Runnable retry = () -> run(() -> {
+                task.run();
+                retries--;
+                stopIdleTimer();
+            });
+            var unused = timer.schedule(retry, RETRY_NANOS, TimeUnit.NANOSECONDS);
+            retries++;
+        });
     }
 
     private void openSession() {
         formerZxid = session == null ? 0 : Math.max(formerZxid, session.lastZxid());
         Session opened = new Session(settings, servers, null, this);
         session = opened;
-        opened.start();
+        start(opened);
         for (Request.Auth auth : credentials) {
             opened.calls.add(Call.of(auth, null));
+        }
+    }
+
+    private void start(Session opened) {
+        try {
+            opened.start();
+        } catch (OutOfMemoryError ignored) {
+            // The process has reached its limit of threads.
+            schedule(RETRY_NANOS, () -> start(opened));
         }
     }
 
@@ -265,7 +309,7 @@ final class RecipeRunner implements Environment, Session.Listener {
     private void readMembers(boolean watches, Consumer<Reply> onReply) {
         send(new Request.Watchable(OpCode.GET_DATA, MemberWatch.PATH, watches), reply -> {
             onReply.accept(reply);
-            ServerAddress source = session().server();
+            ServerAddress source = session().resolvedServer();
             if (source != null && reply.body() instanceof Response.Data found && found.data() != null) {
                 String config = new String(found.data(), StandardCharsets.UTF_8);
                 List<ServerAddress> addresses = members.onConfig(config, source);
@@ -378,6 +422,9 @@ final class RecipeRunner implements Environment, Session.Listener {
                 if (request.op() == OpCode.REMOVE_WATCHES) {
                     // Otherwise the next connection would restore them.
                     current.watches.remove(WatchKind.ANY, Objects.requireNonNull(request.path()));
+                    if (MemberWatch.PATH.equals(request.path())) {
+                        run(() -> schedule(0, () -> readMembers(false, reply -> {})));
+                    }
                 }
                 deliver(response == null ? Reply.failed(code(failure)) : Reply.of(response), onReply);
             } catch (RuntimeException | Error e) {

@@ -56,11 +56,9 @@ final class RequestWriter implements Runnable {
             }
         } catch (InterruptedException ignored) {
             // The connection was closed.
-        } catch (RuntimeException | Error e) {
+        } finally {
             // The thread that reads then fails the calls, and connects again.
             connection.close();
-            throw e;
-        } finally {
             lock.lock();
             try {
                 ended = true;
@@ -88,12 +86,11 @@ final class RequestWriter implements Runnable {
             }
             send();
             return true;
-        } catch (RuntimeException | Error e) {
-            // A part of a frame may be left, and a call counts as sent.
+        } catch (RuntimeException | Error ignored) {
+            // A part of a frame may be left. The writer's thread closes the connection: this one may have no stack
+            // left.
             ended = true;
-            connection.close();
-            Daemons.report(e);
-            return true;
+            return false;
         } finally {
             lock.unlock();
         }

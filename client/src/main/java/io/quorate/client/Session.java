@@ -9,6 +9,7 @@ import io.quorate.protocol.client.ConnectRequest;
 import io.quorate.protocol.client.ConnectResponse;
 import io.quorate.protocol.client.ServerMessage;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -140,6 +141,15 @@ final class Session {
     @Nullable
     ServerAddress server() {
         return server;
+    }
+
+    /// The server of the connection, with its IP address as the host; null without a connection.
+    @Nullable
+    ServerAddress resolvedServer() {
+        FramedConnection open = connection;
+        ServerAddress named = server;
+        InetAddress address = open == null ? null : open.address();
+        return address == null || named == null ? null : new ServerAddress(address.getHostAddress(), named.port());
     }
 
     /// Waits until the client is connected, or never will be.
@@ -342,11 +352,12 @@ final class Session {
         long begun = System.nanoTime();
         RequestWriter requests = new RequestWriter(opened, calls, timeoutMillis);
         requestWriter = requests;
-        Thread writer = Daemons.start("client-writer", requests);
+        Thread writer = Daemons.unstarted("client-writer", requests);
         Thread search =
                 Daemons.unstarted("client-search", new ReadWriteServerSearch(with, servers, settings, dialer, opened));
         String why;
         try {
+            writer.start();
             if (state == ConnectionState.CONNECTEDREADONLY) {
                 search.start();
             }
@@ -358,8 +369,8 @@ final class Session {
         } catch (IOException | MalformedException e) {
             why = opened.equals(abandoned) ? "did not answer in time" : Connector.reason(e);
         } catch (OutOfMemoryError ignored) {
-            // The reply is lost, but the session is not.
-            why = "sent a reply for which this process has no memory";
+            // The connection is lost, but the session is not.
+            why = "was left, as this process lacks memory or threads";
             Daemons.pauseForMemory();
         } finally {
             opened.close();

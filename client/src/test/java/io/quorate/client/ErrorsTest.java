@@ -131,7 +131,7 @@ final class ErrorsTest {
         };
 
         if (onTimer) {
-            runner.runLater(failing);
+            runner.run(() -> runner.schedule(0, failing));
         } else {
             assertThatExceptionOfType(OutOfMemoryError.class).isThrownBy(() -> runner.run(failing));
         }

@@ -11,12 +11,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Which addresses a client takes from a changed configuration, and in which order it tries them.
 final class MemberWatchTest {
-    private static final ServerAddress SOURCE = ServerAddress.parse("proxy:9000");
-    private static final ClientSettings SETTINGS = ClientSettings.of(ConnectString.parse("proxy:9000/app"));
+    private static final ServerAddress SOURCE = ServerAddress.parse("192.0.2.1:9000");
+    private static final ClientSettings SETTINGS = ClientSettings.of(ConnectString.parse("old:9000/app"));
 
     private static String after(ClientSettings settings, String line) {
         MemberWatch watch = new MemberWatch(settings);
-        assertThat(watch.onConfig("server.1=old:1:2:participant;2181\nversion=100000000", SOURCE))
+        assertThat(watch.onConfig("server.1=old:1:2:participant;9000;9000\nversion=100000000", SOURCE))
                 .isNull();
         return String.valueOf(watch.onConfig("server.2=" + line + "\nversion=100000005", SOURCE));
     }
@@ -34,6 +34,19 @@ final class MemberWatchTest {
         assertThat(after(SETTINGS, line)).isEqualTo(plain);
         assertThat(after(SETTINGS.withTls(new Tls(SSLContext.getDefault(), true)), line))
                 .isEqualTo(secure);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "zk1:1:2:participant;9000, false",
+        "old:1:2:participant;2181, false",
+        "192.0.2.1:1:2:participant;9000, true"
+    })
+    void aClientBehindAProxyTakesNone(String line, boolean follows) {
+        MemberWatch watch = new MemberWatch(SETTINGS);
+        assertThat(watch.onConfig("server.1=" + line + "\nversion=1", SOURCE)).isNull();
+        assertThat(watch.onConfig("server.2=zk2:1:2:participant;2181\nversion=2", SOURCE) != null)
+                .isEqualTo(follows);
     }
 
     @Test

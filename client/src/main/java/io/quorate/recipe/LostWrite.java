@@ -23,7 +23,8 @@ final class LostWrite {
     private final Map<String, Request> last = new HashMap<>();
 
     /// @param zxidBefore lower than that of the txn
-    /// @param found the replies to reads of all znodes of the txn, and of their ancestors, after the txn
+    /// @param found the replies to reads of all znodes of the txn, and of their ancestors, after the txn; each
+    ///     ancestor was read after the znodes below it
     LostWrite(List<Request> operations, long zxidBefore, Map<String, Reply> found) {
         this.operations = operations;
         this.zxidBefore = zxidBefore;

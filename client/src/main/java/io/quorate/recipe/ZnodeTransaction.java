@@ -5,12 +5,13 @@ import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Request;
 import io.quorate.recipe.ZnodeWrite.Outcome;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /// Applies changes in one txn, with the persistent parents that they need, at most once. It reads nothing beforehand,
 /// so writes of other clients cannot starve it. It fails with the error of the first change that the servers reject.
@@ -115,9 +116,10 @@ public final class ZnodeTransaction extends Recipe<Outcome> {
         }
     }
 
-    /// Looks at the znodes of the changes, and at their ancestors.
+    /// Looks at the znodes of the changes, and at their ancestors. Other clients write between these reads, so each
+    /// znode is read before its ancestors: only then do they show the deletion of a znode that is found missing.
     private void survey() {
-        Set<String> znodes = new LinkedHashSet<>();
+        Set<String> znodes = new TreeSet<>(Comparator.reverseOrder());
         Set<String> written = new HashSet<>();
         for (Change change : changes) {
             written.add(change.path());

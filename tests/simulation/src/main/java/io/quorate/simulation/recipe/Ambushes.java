@@ -1,8 +1,12 @@
 package io.quorate.simulation.recipe;
 
+import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
+import io.quorate.tree.Znode;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +21,9 @@ final class Ambushes {
 
     /// The clients that were paused during their last handshake, and have not renewed a lease since.
     private final Set<RecipeClient> pausedInHandshake = new HashSet<>();
+
+    /// For the clients that are about to find out whether a write was applied.
+    private final Map<RecipeClient, Integer> readsSinceLostReply = new HashMap<>();
 
     private long nextCutNanos;
 
@@ -75,6 +82,53 @@ final class Ambushes {
         // Otherwise the first process would take the znode back at once.
         wire.down.delayUntil(Math.max(untilNanos, faults.untilAnyTime()));
         return true;
+    }
+
+    /// Faults for the writes of applications, which are few among the heartbeats and the requests of locks.
+    void aimAtChanges(RecipeClient client, Wire wire, Request request, @Nullable Attempt lease, RecipeClient operator) {
+        if (stage.isCalm() || client == operator) {
+            return;
+        }
+        if (lease == null || !Locks.isGuardedWrite(request)) {
+            deleteDuringInquiry(client, wire, request, operator);
+        } else if (faults.has(Fault.LOST_REPLY) && random.nextInt(5) == 0) {
+            inject(Fault.LOST_REPLY, client, wire, null);
+        } else if (faults.has(Fault.OPERATOR_DELETES_A_CONTENDER) && random.nextInt(15) == 0) {
+            for (Znode znode : stage.truth.children(lease.lock.path())) {
+                if (znode.stat().czxid() == lease.czxid) {
+                    String path = lease.lock.path() + "/" + znode.nameString();
+                    deleteBeforeNextRequest(Fault.OPERATOR_DELETES_A_CONTENDER, path, wire, operator);
+                }
+            }
+        }
+    }
+
+    /// Loses the reply to a write. The client then reads several znodes, and one of them is deleted in between.
+    private void deleteDuringInquiry(RecipeClient client, Wire wire, Request request, RecipeClient operator) {
+        if (!faults.has(Fault.DELETION_WHILE_A_WRITE_IS_IN_DOUBT)) {
+            return;
+        }
+        String path = String.valueOf(request.path());
+        if (CallChecker.UNGUARDED.equals(CallChecker.changedBy(request))) {
+            readsSinceLostReply.remove(client);
+            if (random.nextInt(3) == 0) {
+                readsSinceLostReply.put(client, 0);
+                inject(Fault.LOST_REPLY, client, wire, null);
+            }
+        } else if (request.op() == OpCode.GET_DATA
+                && Subtree.contains(CallChecker.UNGUARDED, path)
+                && readsSinceLostReply.containsKey(client)
+                && readsSinceLostReply.merge(client, 1, Integer::sum) > 1) {
+            readsSinceLostReply.remove(client);
+            deleteBeforeNextRequest(Fault.DELETION_WHILE_A_WRITE_IS_IN_DOUBT, path, wire, operator);
+        }
+    }
+
+    /// The earlier requests are usually answered first.
+    private void deleteBeforeNextRequest(Fault fault, String path, Wire wire, RecipeClient operator) {
+        faults.record(fault, path);
+        stage.at(faults.until(0.02, 0.03), () -> operator.send(new Request.Delete(path, -1), _ -> {}));
+        wire.up.delayNextUntil(faults.until(0.05, 0.08));
     }
 
     private void inject(Fault fault, RecipeClient client, Wire wire, @Nullable Attempt lease) {

@@ -16,13 +16,15 @@ final class Application {
     private static final int MAX_VIEWS = 3;
 
     /// What the applications of a run use. Few paths give more contention, and many give more mixtures.
-    record Workload(List<String> locks, List<String> services, int threads, boolean hasPlainWrites) {
+    record Workload(
+            List<String> locks, List<String> services, int threads, boolean hasPlainWrites, boolean hasTransactions) {
         static Workload of(RandomGenerator random) {
             return new Workload(
                     random.nextBoolean() ? Locks.ALL : List.of(Stage.pick(random, Locks.ALL)),
                     Registrations.SERVICES.subList(0, 1 + random.nextInt(2)),
                     Stage.pick(random, 1, 1, 2, 6),
-                    random.nextInt(4) == 0);
+                    random.nextInt(4) == 0,
+                    random.nextInt(3) == 0);
         }
     }
 
@@ -31,6 +33,7 @@ final class Application {
 
     private final Stage stage;
     private final LeaseChecker leases;
+    private final CallChecker calls;
     private final Registrations registrations;
     private final Workload workload;
     private final RandomGenerator random;
@@ -39,11 +42,18 @@ final class Application {
     private final @Nullable PlainWriter writer;
     private final List<Attempt> probes = new ArrayList<>();
 
-    Application(Stage stage, RecipeClient client, Workload workload, LeaseChecker leases, Registrations registrations) {
+    Application(
+            Stage stage,
+            RecipeClient client,
+            Workload workload,
+            LeaseChecker leases,
+            CallChecker calls,
+            Registrations registrations) {
         this.stage = stage;
         this.client = client;
         this.workload = workload;
         this.leases = leases;
+        this.calls = calls;
         this.registrations = registrations;
         random = client.process.random();
         client.sharesName = workload.threads() > 2 && client.host > 0;
@@ -52,7 +62,7 @@ final class Application {
                 client,
                 workload.services().get(client.host % workload.services().size()));
         for (int i = 0; i < workload.threads(); i++) {
-            threads.add(new LockUser(stage, leases, client, workload.locks()));
+            threads.add(new LockUser(stage, leases, calls, client, workload.locks()));
         }
         writer = workload.hasPlainWrites() ? new PlainWriter(stage, client) : null;
         client.process.afterStep(this::poll);
@@ -60,6 +70,9 @@ final class Application {
             registrant.register(false);
             watch();
             changeLater();
+            if (workload.hasTransactions()) {
+                new ZnodeUser(stage, calls, client, null).next();
+            }
         });
     }
 
@@ -132,6 +145,7 @@ final class Application {
             return;
         }
         threads.forEach(LockUser::poll);
+        calls.poll(client);
         views.forEach(CheckedView::poll);
         registrant.poll();
         if (writer != null) {
@@ -186,6 +200,10 @@ final class Application {
             if (unfinished != null) {
                 return Guarantee.R_SERVED.violation("%s still waits for %s", client.process, unfinished);
             }
+        }
+        ZnodeCall call = calls.unfinished(client);
+        if (call != null) {
+            return Guarantee.R_SERVED.violation("%s does not end", call);
         }
         return views.stream()
                 .filter(view -> !view.isRight())

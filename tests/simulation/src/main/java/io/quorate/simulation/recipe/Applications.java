@@ -1,5 +1,6 @@
 package io.quorate.simulation.recipe;
 
+import io.quorate.model.SessionId;
 import io.quorate.protocol.client.Request;
 import io.quorate.recipe.Reply;
 import io.quorate.tree.Znode;
@@ -13,6 +14,7 @@ final class Applications {
     static final int OPERATOR_HOST = 0;
 
     final LeaseChecker leases;
+    final CallChecker calls;
     final RecipeClient operator;
 
     private final Stage stage;
@@ -28,6 +30,7 @@ final class Applications {
         operator = new RecipeClient(stage, "operator", OPERATOR_HOST, tap);
         leases = new LeaseChecker(stage, operator::hasHad);
         new GuardChecker(stage, leases);
+        calls = new CallChecker(stage, leases, operator::hasHad);
         registrations = new Registrations(stage);
         RandomGenerator random = stage.streams.stream("workload");
         workload = Application.Workload.of(random);
@@ -42,7 +45,7 @@ final class Applications {
     /// Starts a process, whether or not the host has one.
     void start(int host) {
         RecipeClient client = new RecipeClient(stage, "host" + host + "." + started.size(), host, tap);
-        started.add(new Application(stage, client, workload, leases, registrations));
+        started.add(new Application(stage, client, workload, leases, calls, registrations));
     }
 
     /// Starts a second process, if the host has exactly one.
@@ -66,7 +69,14 @@ final class Applications {
         }
 
         @Override
-        public void onSending(RecipeClient client, Wire wire, Request request) {
+        public void onRequested(RecipeClient client, Request request) {
+            calls.onRequested(client, request);
+        }
+
+        @Override
+        public void onSending(RecipeClient client, Wire wire, Request request, SessionId session, int xid) {
+            calls.onSending(request, session, xid);
+            ambushes.aimAtChanges(client, wire, request, leases.leaseOf(client), operator);
             ambushes.onSending(client, wire, request, leases.leaseOf(client));
             if (ambushes.delaysUpdate(client, wire, request)) {
                 stage.at(stage.now(), () -> startTwin(client.host));
@@ -85,10 +95,7 @@ final class Applications {
                     && isCommitted(create)) {
                 stage.count(Situation.REPLY_TO_A_CREATE_LOST);
             }
-            if (reply.failedOperation() == 0
-                    && request instanceof Request.Multi multi
-                    && multi.operations().size() == 2
-                    && multi.operations().getFirst() instanceof Request.Check) {
+            if (reply.failedOperation() == 0 && Locks.isGuardedWrite(request)) {
                 stage.count(Situation.GUARDED_WRITE_REJECTED_BY_SERVERS);
             }
         }

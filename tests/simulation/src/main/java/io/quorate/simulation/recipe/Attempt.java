@@ -43,6 +43,9 @@ final class Attempt {
     /// The number of guarded writes that were committed.
     int writes;
 
+    /// Those of its client when the last guarded write was committed.
+    int lostRepliesAtWrite;
+
     private final String name;
 
     Attempt(String name, RecipeClient client, LockSpec lock, boolean waits, @Nullable Attempt writer) {

@@ -22,6 +22,7 @@ public enum Fault {
     SERVER_CRASH,
     SERVER_PAUSE,
     LAGGING_SERVER,
+    SLOW_FLUSHES,
     HANDOVER,
     OUTAGE_OF_ALL_SERVERS,
 
@@ -33,7 +34,8 @@ public enum Fault {
     PAUSE_BEFORE_A_REPLY,
     CRASH_BEFORE_A_REPLY,
     PAUSE_DURING_A_HANDSHAKE,
-    FOLLOWER_CUT_AFTER_A_REPLY;
+    FOLLOWER_CUT_AFTER_A_REPLY,
+    DELETION_WHILE_A_WRITE_IS_IN_DOUBT;
 
     private final String text = "fault: " + name().toLowerCase(Locale.ROOT).replace('_', ' ');
 

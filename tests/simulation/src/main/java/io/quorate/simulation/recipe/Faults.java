@@ -91,6 +91,13 @@ final class Faults {
         stage.at(untilNanos, () -> servers.repairDisk(server));
     }
 
+    /// @param times the factor for the duration of a flush
+    void slowAllDisks(int times) {
+        for (int server = 1; server <= Stage.SERVERS; server++) {
+            servers.slowDisk(server, times);
+        }
+    }
+
     /// Neither side learns that the connection is gone.
     static void silence(Wire wire, long untilNanos) {
         wire.up.lose();

@@ -51,14 +51,15 @@ final class GuardChecker {
             throw Guarantee.R_GUARD.violation("the former holder %s has written %s", lease, path);
         }
         if (Arrays.equals(before, after)) {
-            stage.count(Situation.GUARDED_WRITE_COMMITTED_TWICE);
-            return;
+            // Only holders write here, so the znode always shows a write whose reply was lost.
+            throw Guarantee.R_ONCE.violation("the write of %s to %s is applied twice", lease, path);
         }
         if (after != null && number(after) != number(before) + 1) {
             throw Guarantee.R_GUARD.violation(
                     "%s has changed %s from %d to %d", lease, path, number(before), number(after));
         }
         lease.writes++;
+        lease.lostRepliesAtWrite = lease.client.lostReplies();
         stage.count(Situation.GUARDED_WRITE_COMMITTED);
     }
 }

@@ -66,6 +66,9 @@ final class GuardedWork {
             if (lease.writes != ++acknowledgedWrites) {
                 throw Guarantee.R_GUARD.violation("%s of %s by %s succeeds, but is not committed", kind, path, lease);
             }
+            if (kind == GuardedRequest.Kind.SET_DATA && lease.lostRepliesAtWrite < lease.client.lostReplies()) {
+                stage.count(Situation.GUARDED_WRITE_RECOGNIZED_AFTER_A_LOST_REPLY);
+            }
             next.run();
         }));
     }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class LockUser {
     private final Stage stage;
     private final LeaseChecker leases;
+    private final CallChecker calls;
     private final RecipeClient client;
     private final ClientProcess process;
     private final RandomGenerator random;
@@ -24,9 +25,10 @@ final class LockUser {
     private boolean lost;
     private int connectionsAtGrant;
 
-    LockUser(Stage stage, LeaseChecker leases, RecipeClient client, List<String> locks) {
+    LockUser(Stage stage, LeaseChecker leases, CallChecker calls, RecipeClient client, List<String> locks) {
         this.stage = stage;
         this.leases = leases;
+        this.calls = calls;
         this.client = client;
         this.locks = locks;
         process = client.process;
@@ -160,9 +162,12 @@ final class LockUser {
         long untilCalmNanos = Math.max(stage.calmAtNanos - stage.now(), 0) + stage.timeoutNanos / 50;
         process.schedule(Math.min(stage.timeouts(random, 0, longest), untilCalmNanos), () -> leaveOrDowngrade(current));
         // After a downgrade, a write of the former lease may still be in flight.
-        work = current.writer != null || random.nextInt(4) == 0 ? null : new GuardedWork(stage, leases, current);
+        int kindOfWork = current.writer != null ? 0 : random.nextInt(5);
+        work = kindOfWork > 2 ? new GuardedWork(stage, leases, current) : null;
         if (work != null) {
             work.start();
+        } else if (kindOfWork > 0) {
+            new ZnodeUser(stage, calls, client, current).next();
         }
     }
 

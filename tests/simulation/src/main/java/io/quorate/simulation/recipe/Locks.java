@@ -1,5 +1,6 @@
 package io.quorate.simulation.recipe;
 
+import io.quorate.protocol.client.Request;
 import java.util.List;
 
 /// The paths of the locks, and of the znodes that they protect.
@@ -21,6 +22,17 @@ final class Locks {
 
     static boolean isGuarded(String path) {
         return path.startsWith(GUARDED);
+    }
+
+    /// Goes by the changed znode, so that it also finds a write that lacks its check.
+    static boolean isGuardedWrite(Request request) {
+        String top = CallChecker.changedBy(request);
+        if (top != null) {
+            return !top.equals(CallChecker.UNGUARDED);
+        }
+        return request instanceof Request.Multi multi
+                && !(multi.operations().getLast() instanceof Request.Check)
+                && isGuarded(String.valueOf(multi.operations().getLast().path()));
     }
 
     /// The znode whose number each holder of the lock raises.

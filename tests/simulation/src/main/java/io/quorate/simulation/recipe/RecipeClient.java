@@ -32,7 +32,10 @@ final class RecipeClient implements Environment, SimulatedSession.Listener {
         /// The leases of the session must end by this time of the process, whatever they have promised.
         void onShortened(RecipeClient client, long untilNanos);
 
-        void onSending(RecipeClient client, Wire wire, Request request);
+        /// The recipes have passed this request to the session.
+        void onRequested(RecipeClient client, Request request);
+
+        void onSending(RecipeClient client, Wire wire, Request request, SessionId session, int xid);
 
         /// The recipes are about to get this reply.
         void onReply(RecipeClient client, Request request, Reply reply);
@@ -66,6 +69,8 @@ final class RecipeClient implements Environment, SimulatedSession.Listener {
 
     private int writes;
     private int requests;
+    private int lostReplies;
+    private long distanceNanos;
     private boolean closed;
 
     // As the recipes know it.
@@ -82,6 +87,7 @@ final class RecipeClient implements Environment, SimulatedSession.Listener {
         this.stage = stage;
         this.host = host;
         this.tap = tap;
+        distanceNanos = stage.distanceNanos(host);
         process = new ClientProcess(stage, name);
         recipes = new Recipes(this, Stage.CHROOT, Acl.OPEN, process.random().nextLong());
         session = new SimulatedSession(stage, process, host, this);
@@ -115,6 +121,10 @@ final class RecipeClient implements Environment, SimulatedSession.Listener {
 
     int writes() {
         return writes;
+    }
+
+    int lostReplies() {
+        return lostReplies;
     }
 
     int connections() {
@@ -178,6 +188,14 @@ final class RecipeClient implements Environment, SimulatedSession.Listener {
         }
     }
 
+    void setDistance(long oneWayNanos) {
+        distanceNanos = oneWayNanos;
+        Wire wire = session.wire();
+        if (wire != null) {
+            wire.distanceNanos = oneWayNanos;
+        }
+    }
+
     void kill() {
         process.exit();
         session.end();
@@ -206,11 +224,13 @@ final class RecipeClient implements Environment, SimulatedSession.Listener {
         writes += request instanceof Request.Write ? 1 : 0;
         inFlight++;
         process.note(() -> "sends " + Journal.describe(request));
+        tap.onRequested(this, request);
         session.send(
                 request,
                 (reply, zxid) -> report(() -> {
                     inFlight--;
                     if (isTemporary(reply)) {
+                        lostReplies++;
                         retriesUntilNanos = stage.now() + RETRY_NANOS;
                     } else {
                         seenZxid = zxid;
@@ -245,6 +265,7 @@ final class RecipeClient implements Environment, SimulatedSession.Listener {
         if (askedNanos < timeoutNanos) {
             unknownShortenings.putIfAbsent(sessionId(), stage.now());
         }
+        wire.distanceNanos = distanceNanos;
         tap.onDialed(this);
         if (cutUntilNanos[wire.server] > stage.now()) {
             wire.delayUntil(cutUntilNanos[wire.server]);
@@ -252,8 +273,8 @@ final class RecipeClient implements Environment, SimulatedSession.Listener {
     }
 
     @Override
-    public void onSending(Wire wire, Request request) {
-        tap.onSending(this, wire, request);
+    public void onSending(Wire wire, Request request, SessionId id, int xid) {
+        tap.onSending(this, wire, request, id, xid);
     }
 
     @Override

@@ -111,6 +111,12 @@ public final class RecipeRun implements Run {
             evictAmongLocalWaiters(timed);
         } else if (seed() % 16 == 9) {
             raceWithTurns(timed);
+        } else if (seed() % 8 == 2) {
+            new SlowCalls(stage, faults, applications).writeToSlowDisks(holdOnHealthyEnsemble());
+        } else if (seed() % 8 == 3) {
+            await(this::unhealthy);
+            new SlowCalls(stage, faults, applications)
+                    .setAgainstARival(applications.running().getFirst().client);
         }
         applications.running().forEach(Application::leaveAll);
         await(this::leftOver);
@@ -120,16 +126,12 @@ public final class RecipeRun implements Run {
         long deadlineNanos = stage.now() + SETTLE_NANOS;
         InvariantViolation found;
         do {
-            runFor(stage.timeoutNanos / 8);
+            stage.runFor(stage.timeoutNanos / 8);
             found = problem.get();
         } while (found != null && stage.now() < deadlineNanos);
         if (found != null) {
             throw found;
         }
-    }
-
-    private void runFor(long nanos) {
-        stage.world.runUntil(stage.now() + nanos);
     }
 
     private @Nullable InvariantViolation unsettled() {
@@ -155,27 +157,36 @@ public final class RecipeRun implements Run {
         return null;
     }
 
+    private Attempt holdOnHealthyEnsemble() {
+        await(this::unhealthy);
+        Attempt lease = applications.running().getFirst().hold(Locks.MUTEX);
+        awaitLease(lease);
+        stage.runFor(stage.timeouts(faults.random, 0.5, 1));
+        return lease;
+    }
+
     /// With a healthy ensemble, neither time nor the silence of one connection ends a lease.
     private void keepLeaseOverSilence() {
-        Application application = applications.running().getFirst();
-        await(this::unhealthy);
-        Attempt lease = application.hold(Locks.MUTEX);
-        awaitLease(lease);
-        runFor(stage.timeouts(faults.random, 0.5, 1));
-        int writes = application.client.writes();
-        runFor(stage.timeoutNanos);
-        if (application.client.writes() == writes) {
+        Attempt lease = holdOnHealthyEnsemble();
+        RecipeClient client = lease.client;
+        int writes = client.writes();
+        stage.runFor(stage.timeoutNanos);
+        if (client.writes() == writes) {
             stage.count(Situation.LEASE_RENEWED_WITHOUT_TXNS);
         } else if (stage.confirmsSessions && !stage.changesTimeouts) {
             // A server that has granted a longer timeout confirms less often than the client asks.
             throw Guarantee.R_QUIET.violation("%s writes, although its server can vouch for it", lease);
         }
-        Wire wire = application.client.wire();
+        Wire wire = client.wire();
         if (wire != null) {
-            faults.record(Fault.SILENT_CONNECTION, application.client.process);
+            faults.record(Fault.SILENT_CONNECTION, client.process);
             Faults.silence(wire, stage.now() + stage.timeoutNanos);
         }
-        runFor(stage.timeoutNanos);
+        if (seed() % 8 == 0) {
+            // The holder then takes its server for slow at first.
+            client.process.schedule(0, () -> new ZnodeUser(stage, applications.calls, client, lease).set(() -> {}));
+        }
+        stage.runFor(stage.timeoutNanos);
         if (!lease.isValid()) {
             throw Guarantee.R_KEPT.violation("%s has ended, although only one connection has failed", lease);
         }
@@ -193,7 +204,7 @@ public final class RecipeRun implements Run {
             awaitLease(waiter);
             if (waiter == waiters.get(2)) {
                 timed.deleteChild(Locks.ALL, znode -> znode.stat().czxid() == waiter.czxid);
-                runFor(2 * stage.timeoutNanos);
+                stage.runFor(2 * stage.timeoutNanos);
             }
             application.client.process.schedule(0, waiter::leave);
         }
@@ -226,7 +237,7 @@ public final class RecipeRun implements Run {
                         waiter.client.process.schedule(0, waiter::leave);
                     }
                 }
-                runFor(stage.timeoutNanos / 500);
+                stage.runFor(stage.timeoutNanos / 500);
             }
         }
     }

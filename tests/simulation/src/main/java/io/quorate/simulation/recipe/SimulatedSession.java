@@ -35,7 +35,7 @@ final class SimulatedSession {
         void onEvent(EventType type, String path, long zxid);
 
         /// The request is about to be written to the connection.
-        void onSending(Wire wire, Request request);
+        void onSending(Wire wire, Request request, SessionId session, int xid);
     }
 
     /// Gets the reply to a request, and the newest zxid of the session at that time.
@@ -183,8 +183,8 @@ final class SimulatedSession {
     private void write(Wire open, Call call) {
         sent.add(call);
         lastWriteNanos = process.nanoTime();
-        listener.onSending(open, call.request());
-        open.request(++lastXid, call.request());
+        listener.onSending(open, call.request(), id, ++lastXid);
+        open.request(lastXid, call.request());
     }
 
     private void read(Wire open, ServerMessage message) {

@@ -35,6 +35,12 @@ final class Stage {
     /// Whether the servers vouch for sessions. Otherwise they treat clients as ZooKeeper does.
     final boolean confirmsSessions;
 
+    /// The time that a message needs to or from a distant host, in addition; zero if there are none.
+    private final long distanceNanos;
+
+    /// The average, without faults.
+    final long flushNanos;
+
     /// The shortest session timeout.
     final long timeoutNanos;
 
@@ -51,7 +57,10 @@ final class Stage {
         confirmsSessions = !isTight && random.nextInt(3) > 0;
         journal = new Journal(this::now);
         truth = new Truth(journal);
-        world = new World(settings(random), streams, truth, (_, _) -> null);
+        EnsembleSettings settings = settings(random);
+        flushNanos = TimeUnit.MICROSECONDS.toNanos(settings.flushMicros());
+        distanceNanos = TimeUnit.MILLISECONDS.toNanos(pick(random, 0, 0, 0, 0, 35, 70));
+        world = new World(settings, streams, truth, (_, _) -> null);
     }
 
     private EnsembleSettings settings(RandomGenerator random) {
@@ -83,6 +92,15 @@ final class Stage {
 
     void at(long nanos, Runnable task) {
         world.scheduler().at(nanos, task);
+    }
+
+    void runFor(long nanos) {
+        world.runUntil(now() + nanos);
+    }
+
+    /// Every other host is distant, and never the operator's.
+    long distanceNanos(int host) {
+        return host % 2 == 1 ? distanceNanos : 0;
     }
 
     boolean isCalm() {

@@ -86,6 +86,10 @@ final class TimedFaults {
             case SERVER_CRASH -> faults.crash(server, untilNanos);
             case SERVER_PAUSE -> faults.servers.freeze(server, millis);
             case LAGGING_SERVER -> faults.lag(server, faults.until(0.5, 3));
+            case SLOW_FLUSHES -> {
+                faults.slowAllDisks((int) (stage.timeouts(random, 0.02, 0.4) / stage.flushNanos));
+                stage.at(faults.until(0.3, 2), () -> faults.servers.repairDisk(0));
+            }
             case HANDOVER -> faults.servers.handOver(0, 0);
             case OUTAGE_OF_ALL_SERVERS -> {
                 long outageEndNanos = faults.until(0.1, 2);

@@ -10,14 +10,22 @@ import java.util.Deque;
 
 /// A client's connection, on which each direction can be delayed or lose its messages.
 final class Wire {
+    private record Transit(long dueNanos, Runnable delivery) {}
+
     /// One direction. Messages stay in order. The end of the connection is delayed like them, but never lost.
     final class Direction {
-        private final Deque<Runnable> delayed = new ArrayDeque<>();
+        private final Deque<Transit> delayed = new ArrayDeque<>();
         private long blockedUntilNanos;
         private boolean loses;
 
         void delayUntil(long nanos) {
             blockedUntilNanos = Math.max(blockedUntilNanos, nanos);
+            stage.at(nanos, this::flush);
+        }
+
+        /// Unlike {@link #delayUntil}, this spares the messages that are on their way.
+        void delayNextUntil(long nanos) {
+            delayed.add(new Transit(nanos, () -> {}));
             stage.at(nanos, this::flush);
         }
 
@@ -33,13 +41,18 @@ final class Wire {
         }
 
         private void pass(Runnable delivery) {
-            delayed.add(delivery);
+            delayed.add(new Transit(stage.now() + distanceNanos, delivery));
+            if (distanceNanos > 0) {
+                stage.at(stage.now() + distanceNanos, this::flush);
+            }
             flush();
         }
 
         private void flush() {
-            while (!delayed.isEmpty() && stage.now() >= blockedUntilNanos) {
-                delayed.remove().run();
+            while (!delayed.isEmpty()
+                    && stage.now()
+                            >= Math.max(blockedUntilNanos, delayed.element().dueNanos())) {
+                delayed.remove().delivery().run();
             }
         }
     }
@@ -47,6 +60,9 @@ final class Wire {
     final int server;
     final Direction up = new Direction();
     final Direction down = new Direction();
+
+    /// What each message needs in addition to the network's usual time.
+    long distanceNanos;
 
     private final Stage stage;
     private final ClientNetwork.Listener listener;

@@ -23,7 +23,7 @@ final class RecipeRunsTest {
             Situation.PLACE_INHERITED,
             Situation.ZNODE_PASSED_ON,
             Situation.TIMEOUT_OF_A_HOLDER_SHORTENED,
-            Situation.GUARDED_WRITE_COMMITTED_TWICE,
+            Situation.GUARDED_WRITE_RECOGNIZED_AFTER_A_LOST_REPLY,
             Situation.GUARDED_WRITE_REJECTED_BY_SERVERS,
             Situation.REGISTRATION_WAITS_FOR_ITS_TWIN);
 

@@ -23,11 +23,15 @@ final class Heartbeat {
     private int inFlight;
     private boolean isReachingLeader;
 
+    /// Whether the leases have been close to their end ever since this connection was made.
+    private boolean isLastResort;
+
     Heartbeat(Link link) {
         this.link = link;
     }
 
     void onConnected() {
+        isLastResort = true;
         if (intervalNanos != link.clock.heartbeatNanos()) {
             intervalNanos = link.clock.heartbeatNanos();
             generation++;
@@ -52,6 +56,7 @@ final class Heartbeat {
     private void beat() {
         schedule(intervalNanos, this::beat);
         endLeasesOnTime();
+        isLastResort &= !hasTimeToWait();
         if (!link.connected) {
             return;
         }
@@ -76,9 +81,14 @@ final class Heartbeat {
         }
     }
 
-    /// Another server would wait for the same disks, and the reply would be lost.
+    /// Another server would wait for the same disks, and the reply would be lost. A server that has only just answered
+    /// a handshake is hardly dead, and too little time is left for a further one.
     private boolean mayBeSlow() {
-        return link.awaitsLeader() && link.clock.remainingNanos(link.now()) >= HEARTBEATS_TO_MOVE * intervalNanos;
+        return link.awaitsLeader() && (hasTimeToWait() || isLastResort);
+    }
+
+    private boolean hasTimeToWait() {
+        return link.clock.remainingNanos(link.now()) >= HEARTBEATS_TO_MOVE * intervalNanos;
     }
 
     /// The end of the leases may have moved by a little when the timer fires, so it is then set again.

@@ -29,6 +29,7 @@ final class FramedConnection implements AutoCloseable {
     private final long deadlineNanos;
     private boolean hasDeadline = true;
     private int timeoutMillis;
+    private volatile boolean isReceiving;
 
     private FramedConnection(
             Socket socket,
@@ -108,8 +109,15 @@ final class FramedConnection implements AutoCloseable {
                     + " (jute.maxbuffer)");
         }
         byte[] frame = new byte[length];
+        isReceiving = true;
         in.readFully(frame);
+        isReceiving = false;
         return frame;
+    }
+
+    /// Whether a part of a frame has arrived.
+    boolean isReceiving() {
+        return isReceiving;
     }
 
     /// Sends `frames`, and resets it.

@@ -446,6 +446,11 @@ final class RecipeRunner implements Environment, Session.Listener {
     }
 
     @Override
+    public boolean isReceiving() {
+        return Objects.requireNonNull(session).isReceiving();
+    }
+
+    @Override
     public long lastZxid() {
         return Objects.requireNonNull(session).lastZxid();
     }

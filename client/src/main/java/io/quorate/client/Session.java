@@ -174,6 +174,11 @@ final class Session {
         return RequestException.of(Failure.REQUEST_TIMEOUT, path, servers.withUnanswered(detail));
     }
 
+    boolean isReceiving() {
+        FramedConnection open = connection;
+        return open != null && open.isReceiving();
+    }
+
     /// Has the waiting calls sent. Does not block.
     void flush() {
         RequestWriter writer = requestWriter;

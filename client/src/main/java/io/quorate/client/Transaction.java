@@ -12,7 +12,8 @@ import java.util.List;
 /// lease.guard().transaction().set("/report", report).delete("/draft").commit();
 /// ```
 ///
-/// Missing parents are created in the same txn, persistent and empty. The servers limit all paths and data together to
+/// Missing parents are created in the same txn, persistent and empty, so create a parent before its children.
+/// The servers limit all paths and data together to
 /// about 1 MB.
 public final class Transaction {
     private static final byte[] NO_DATA = new byte[0];
@@ -54,8 +55,8 @@ public final class Transaction {
         return add(Kind.CHECK, path, NO_DATA, checked(version));
     }
 
-    /// Applies the changes, at most once. After a lost reply, it succeeds if all znodes are as it would have left them,
-    /// unless a change names a version.
+    /// Applies the changes; each call does so at most once. After a lost reply, it succeeds if all znodes are as it
+    /// would have left them, unless a change names a version.
     ///
     /// @throws RequestException with the path of the first change that is rejected, such as with `NODE_EXISTS`,
     ///     `NO_NODE` or `BAD_VERSION`; nothing is applied then. With `CONNECTION_LOSS` or `REQUEST_TIMEOUT`, the

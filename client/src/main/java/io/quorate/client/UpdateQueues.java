@@ -48,12 +48,10 @@ final class UpdateQueues {
             this.before = before;
         }
 
-        /// Waits for about a second.
-        ///
         /// @return whether the caller may go on
-        boolean await() throws InterruptedException {
+        boolean await(long millis) throws InterruptedException {
             try {
-                before.get(PATIENCE_NANOS, TimeUnit.NANOSECONDS);
+                before.get(millis, TimeUnit.MILLISECONDS);
                 return true;
             } catch (TimeoutException | ExecutionException ignored) {
                 synchronized (UpdateQueues.this) {

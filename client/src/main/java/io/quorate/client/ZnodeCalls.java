@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Carries out the calls that {@link Znodes} and {@link Guard} have in common.
 final class ZnodeCalls {
+    private static final long OUTAGE_CHECK_MILLIS = 1000;
+    private static final long LEASE_CHECK_MILLIS = 100;
+
     private final RecipeCalls calls;
 
     /// Null without a lease.
@@ -61,7 +64,8 @@ final class ZnodeCalls {
         String znode = outward(path);
         try (UpdateQueues.Turn turn = calls.updates.join(znode)) {
             long beginNanos = System.nanoTime();
-            while (!turn.await()) {
+            // After the end of the lease, the read fails at once.
+            while (!turn.await(holder == null ? OUTAGE_CHECK_MILLIS : LEASE_CHECK_MILLIS) && !hasLeaseEnded()) {
                 calls.checkOutage(beginNanos, znode);
             }
             long warnNanos = System.nanoTime() + calls.requestTimeoutNanos();
@@ -85,6 +89,10 @@ final class ZnodeCalls {
                 }
             }
         }
+    }
+
+    private boolean hasLeaseEnded() {
+        return holder != null && holder.end().isDone();
     }
 
     boolean deleteTree(String path) throws InterruptedException {

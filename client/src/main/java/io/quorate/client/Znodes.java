@@ -44,7 +44,7 @@ public final class Znodes {
     /// Replaces the data of a znode, or creates it. After a lost reply, it succeeds if the znode has this data.
     ///
     /// @throws RequestException with `CONNECTION_LOSS` if the reply was lost, and another client may have replaced
-    ///     this data since
+    ///     this data since, or no server was reached for longer than the session timeout
     public void set(String path, ZnodeValue value) throws InterruptedException {
         transaction().set(path, value).commit();
     }

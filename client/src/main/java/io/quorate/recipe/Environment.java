@@ -21,6 +21,11 @@ public interface Environment {
     /// The highest zxid in the replies of the current session. A write that is sent later gets a higher one.
     long lastZxid();
 
+    /// Whether a part of a reply has arrived.
+    default boolean isReceiving() {
+        return false;
+    }
+
     /// Closes the connection, so that the session moves to another server.
     void reconnect();
 

@@ -67,7 +67,6 @@ public final class GuardedRequest extends Recipe<Optional<byte[]>> {
     private void setData() {
         Request request = new Request.SetData(path, data, Requests.ANY_VERSION);
         if (!isInDoubt) {
-            zxidBefore = link.environment.lastZxid();
             write(request);
             return;
         }
@@ -83,6 +82,7 @@ public final class GuardedRequest extends Recipe<Optional<byte[]>> {
     }
 
     private void write(Request write) {
+        zxidBefore = isInDoubt ? zxidBefore : link.environment.lastZxid();
         send(write, reply -> {
             if (reply.isOk()) {
                 finishWith(Optional.empty());
@@ -101,7 +101,9 @@ public final class GuardedRequest extends Recipe<Optional<byte[]>> {
             finishWith(Optional.empty());
         } else if (isInDoubt && kind == Kind.CREATE && reply.is(ErrorCode.NODE_EXISTS)) {
             send(Requests.getData(path), existing -> {
-                if (existing.body() instanceof Response.Data found && Arrays.equals(found.data(), data)) {
+                if (existing.body() instanceof Response.Data found
+                        && found.stat().czxid() > zxidBefore
+                        && Arrays.equals(found.data(), data)) {
                     finishWith(Optional.empty());
                 } else if (!existing.isTemporary()) {
                     failUnlessTemporary(reply, path);

@@ -22,6 +22,7 @@ final class Link {
     final List<Acl> acl;
     final String chroot;
     final ReadWindow reads = new ReadWindow();
+    final RecentWrites recentWrites = new RecentWrites();
 
     /// All that have not finished, in the order of their start.
     final Set<Recipe<?>> recipes = new LinkedHashSet<>();
@@ -92,9 +93,9 @@ final class Link {
         return silentHeartbeats >= 2;
     }
 
-    /// Whether a healthy server could be silent, as replies come in order.
+    /// Whether a healthy server could seem silent, as replies come in order: one waits for the leader, or is large.
     boolean awaitsLeader() {
-        return slowInFlight > 0;
+        return slowInFlight > 0 || environment.isReceiving();
     }
 
     /// How long this client has been waiting for any answer from the servers.

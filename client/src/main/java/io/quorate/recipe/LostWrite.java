@@ -17,15 +17,18 @@ import org.jspecify.annotations.Nullable;
 final class LostWrite {
     private final List<Request> operations;
     private final long zxidBefore;
+    private final Map<String, Reply> before;
     private final Map<String, Reply> found;
 
     /// The last operation that changes each znode.
     private final Map<String, Request> last = new HashMap<>();
 
     /// @param zxidBefore lower than that of the txn
+    /// @param before the replies to reads before the txn, if there were any
     /// @param found the replies to reads of all znodes of the txn, and of their ancestors, after the txn; each
     ///     ancestor was read after the znodes below it
-    LostWrite(List<Request> operations, long zxidBefore, Map<String, Reply> found) {
+    LostWrite(List<Request> operations, long zxidBefore, Map<String, Reply> before, Map<String, Reply> found) {
+        this.before = before;
         this.operations = operations;
         this.zxidBefore = zxidBefore;
         this.found = found;
@@ -55,8 +58,25 @@ final class LostWrite {
         while (isMissing(ancestor)) {
             ancestor = ZnodePath.parent(ancestor);
         }
-        Stat above = stat(ancestor);
-        return above != null && above.pzxid() <= zxidBefore;
+        return hasLostNoChild(ancestor);
+    }
+
+    private boolean hasLostNoChild(String znode) {
+        Stat now = stat(znode);
+        if (now == null) {
+            return false;
+        }
+        Stat earlier = before.containsKey(znode) ? statOf(before.get(znode)) : null;
+        if (now.pzxid() <= zxidBefore) {
+            return true;
+        }
+        // Each create and each delete of a child raises `cversion`.
+        if (earlier != null && earlier.czxid() == now.czxid()) {
+            return now.cversion() - earlier.cversion() == now.numChildren() - earlier.numChildren();
+        }
+        // A new znode may have replaced one that has had the child.
+        return now.cversion() == now.numChildren()
+                && (now.czxid() <= zxidBefore || hasLostNoChild(ZnodePath.parent(znode)));
     }
 
     /// Whether all znodes are as the txn would have left them. Another client may have written the same.
@@ -81,7 +101,11 @@ final class LostWrite {
 
     /// Null if the znode is missing, or must not be read.
     private @Nullable Stat stat(String znode) {
-        return reply(znode).body() instanceof Response.Data read ? read.stat() : Requests.stat(reply(znode));
+        return statOf(reply(znode));
+    }
+
+    private static @Nullable Stat statOf(Reply reply) {
+        return reply.body() instanceof Response.Data read ? read.stat() : Requests.stat(reply);
     }
 
     private Reply reply(String znode) {

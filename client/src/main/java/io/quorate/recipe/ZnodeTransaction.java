@@ -13,11 +13,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Applies changes in one txn, with the persistent parents that they need, at most once. It reads nothing beforehand,
-/// so writes of other clients cannot starve it. It fails with the error of the first change that the servers reject.
+/// Applies changes in one txn, with the persistent parents that they need, at most once. The txn does not depend on
+/// data that was read, so writes of other clients cannot starve it. It fails with the error of the first change that
+/// the servers reject.
 ///
 /// After a lost reply it repeats the txn only if a znode shows that the txn was not applied: see {@link LostWrite}.
+/// For that proof, and to find missing parents, it first looks at the znodes, unless it has just written them.
 public final class ZnodeTransaction extends Recipe<Outcome> {
+    /// What an operation takes in a request besides its path and data, with a short ACL.
+    private static final int OPERATION_BYTES = 50;
+
     private final List<Change> changes;
 
     /// The znodes that the last survey has not found. All others are assumed to exist.
@@ -28,6 +33,7 @@ public final class ZnodeTransaction extends Recipe<Outcome> {
     /// The indexes of the operations that were chosen by `missing`.
     private final Set<Integer> guessed = new HashSet<>();
 
+    private Map<String, Reply> lastSurvey = Map.of();
     private boolean needsSurvey;
     private boolean isInDoubt;
 
@@ -38,6 +44,7 @@ public final class ZnodeTransaction extends Recipe<Outcome> {
     ZnodeTransaction(Link link, List<Change> changes) {
         super(link, changes.get(0).path());
         this.changes = List.copyOf(changes);
+        needsSurvey = !changes.stream().allMatch(change -> link.recentWrites.has(change.path(), link.now()));
     }
 
     @Override
@@ -101,11 +108,9 @@ public final class ZnodeTransaction extends Recipe<Outcome> {
     private void onWritten(Reply reply) {
         int index = Math.max(0, reply.failedOperation());
         Request failed = operations.get(index);
-        long bytes = changes.stream().mapToLong(change -> change.data().length).sum();
         if (reply.isOk()) {
+            changes.forEach(change -> link.recentWrites.add(change.path(), link.now()));
             finishWith(Outcome.WRITTEN);
-        } else if (reply.isTemporary() && bytes > Requests.MAX_REPEATED_BYTES) {
-            finishWithFailure(new RecipeFailure(reply.code(), path, Requests.mayBeTooLarge(bytes)));
         } else if (reply.isTemporary()) {
             isInDoubt = true;
         } else if ((reply.is(ErrorCode.NO_NODE) && (guessed.contains(index) || failed instanceof Request.Create))
@@ -143,9 +148,14 @@ public final class ZnodeTransaction extends Recipe<Outcome> {
 
     private void onSurvey(Map<String, Reply> found) {
         if (isInDoubt) {
-            LostWrite lost = new LostWrite(operations, zxidBefore, found);
+            LostWrite lost = new LostWrite(operations, zxidBefore, lastSurvey, found);
+            long bytes = changes.stream()
+                    .mapToLong(change -> change.data().length + change.path().length() + OPERATION_BYTES)
+                    .sum();
             if (!lost.wasNotApplied()) {
                 finishWith(lost.matches() ? Outcome.SAME_DATA : Outcome.UNKNOWN);
+            } else if (bytes > Requests.MAX_REPEATED_BYTES) {
+                finishWithFailure(new RecipeFailure(Reply.CONNECTION_LOSS, path, Requests.mayBeTooLarge(bytes)));
             } else if (sessionsGivenUp != link.sessionsGivenUp) {
                 // The servers may still have that session, and its write may still arrive.
                 finishWith(Outcome.UNKNOWN);
@@ -153,6 +163,7 @@ public final class ZnodeTransaction extends Recipe<Outcome> {
         }
         isInDoubt = false;
         needsSurvey = false;
+        lastSurvey = found;
         missing.clear();
         found.forEach((znode, reply) -> {
             if (reply.is(ErrorCode.NO_NODE)) {

@@ -106,8 +106,13 @@ final class DirectOutputTest {
         return buffers;
     }
 
-    private boolean hasDirectWrites() throws IOException {
-        return Set.of("ext4", "xfs").contains(Files.getFileStore(directory).type());
+    private boolean hasDirectWrites() {
+        try {
+            return Set.of("ext4", "xfs").contains(Files.getFileStore(directory).type());
+        } catch (IOException _) {
+            // In a chroot, the mount is not listed.
+            return false;
+        }
     }
 
     @Test

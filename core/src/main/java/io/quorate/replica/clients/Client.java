@@ -71,6 +71,7 @@ final class Client {
     private long openedAtNanos;
     private long lastRequestNanos;
     private long lastReceivedNanos;
+    private long keptAloneNanos = Long.MIN_VALUE;
 
     /// When the session was last touched for this connection, and up to when a quorum knows of that.
     private long touchedNanos = Long.MIN_VALUE;
@@ -231,9 +232,14 @@ final class Client {
         sendUntilNanos = untilNanos;
     }
 
+    /// A standalone server has restarted the session's timeout, after the last request.
+    void onKeptAlone() {
+        keptAloneNanos = lastRequestNanos;
+    }
+
     /// `Long.MIN_VALUE` if the leader confirms nothing.
     long lastConfirmedRequestNanos() {
-        return sendUntilNanos == Long.MAX_VALUE ? Long.MIN_VALUE : Math.min(confirmedNanos, lastRequestNanos);
+        return sendUntilNanos == Long.MAX_VALUE ? keptAloneNanos : Math.min(confirmedNanos, lastRequestNanos);
     }
 
     /// Whether a quorum knows of the client's last request.

@@ -6,6 +6,7 @@ import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.SessionVoucher;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.DisconnectReason;
@@ -317,6 +318,9 @@ public final class RequestPipeline {
                 && !localSessions.touch(client.session(), client.timeoutMillis(), clock.nowMillis())) {
             leader.touch(client.session(), client.timeoutMillis());
             confirmations.onTouched(client);
+            if (SessionVoucher.isAskedBy(received.request()) && leader.keepsAlone(client.session())) {
+                client.onKeptAlone();
+            }
         }
         if (!confirmations.defer(client, received) && !throttle.deferIfNeeded(client, received)) {
             process(client, received);

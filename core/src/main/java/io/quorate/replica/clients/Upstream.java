@@ -58,6 +58,11 @@ public interface Upstream {
     /// Records activity of the session, which postpones its expiry.
     void touch(SessionId session, int timeoutMillis);
 
+    /// Whether this server is standalone, and has not expired the session. It then needs no confirmation.
+    default boolean keepsAlone(SessionId session) {
+        return false;
+    }
+
     /// How long the leader keeps a session beyond its timeout; 0 if it does not confirm sessions.
     default int graceMillis() {
         return announced().graceMillis();

@@ -214,6 +214,11 @@ public final class Broadcast implements Upstream {
     }
 
     @Override
+    public boolean keepsAlone(SessionId session) {
+        return settings.standalone() && sessions.isAlive(session);
+    }
+
+    @Override
     public void renew() {
         renewals.onReport(null);
     }

@@ -94,6 +94,10 @@ public final class GlobalSessions {
         return settings.membership().observers().masters() && !session.isMadeBy(settings.self());
     }
 
+    boolean isAlive(SessionId session) {
+        return tracker.isAlive(session);
+    }
+
     boolean touch(SessionId session, int timeoutMillis) {
         return tracker.touch(session, timeoutMillis, clock.nowMillis() + graceMillis);
     }

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A coordinator whose servers are replaced, emptied or slow.
 final class ChangingEnsembleTest extends OnTestbed {
@@ -89,10 +90,11 @@ final class ChangingEnsembleTest extends OnTestbed {
     }
 
     /// Each write takes longer than the two heartbeats after which a holder leaves a server that is silent.
-    @Test
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
     @Tag("long")
-    void aHolderStaysWithAServerWhoseFlushesAreSlow() throws Exception {
-        Ensemble ensemble = testbed.ensemble(3, Map.of());
+    void aHolderStaysWithAServerWhoseFlushesAreSlow(int servers) throws Exception {
+        Ensemble ensemble = testbed.ensemble(servers, Map.of());
         var disks = ensemble.members().stream().map(HangingDisk::new).toList();
         Coordinator coordinator = connect(ensemble.start().connectString(), 10);
         Lease lease = testbed.closing(coordinator.lock("/lock").acquire());

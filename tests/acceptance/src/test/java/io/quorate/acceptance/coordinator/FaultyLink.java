@@ -23,6 +23,7 @@ final class FaultyLink implements AutoCloseable {
 
     private final Member server;
     private final AtomicReference<@Nullable String> doomed = new AtomicReference<>();
+    private volatile @Nullable Runnable beforeLoss;
     private volatile ByteBuffer handshake = ByteBuffer.allocate(0);
 
     FaultyLink(Member server) {
@@ -32,6 +33,12 @@ final class FaultyLink implements AutoCloseable {
 
     /// The next request that contains `text` reaches the server, and the connection breaks in place of a reply.
     void loseReplyTo(String text) {
+        doomed.set(text);
+    }
+
+    /// The connection breaks in place of the next request that contains `text`, after `meanwhile` has run.
+    void loseRequest(String text, Runnable meanwhile) {
+        beforeLoss = meanwhile;
         doomed.set(text);
     }
 
@@ -71,6 +78,12 @@ final class FaultyLink implements AutoCloseable {
                 breaks |= text != null
                         && ISO_8859_1.decode(bytes.duplicate()).toString().contains(text)
                         && doomed.compareAndSet(text, null);
+                Runnable meanwhile = beforeLoss;
+                if (breaks && meanwhile != null) {
+                    beforeLoss = null;
+                    meanwhile.run();
+                    throw new IOException("the request is lost");
+                }
             } else if (breaks) {
                 throw new IOException("the reply is lost");
             } else if (first.hasRemaining()) {

@@ -131,6 +131,37 @@ final class TransactionsTest extends OnBothServers {
     }
 
     @Test
+    void aLostRequestIsRepeatedAlthoughOthersHaveWrittenNearby() throws Exception {
+        FaultyLink link = link();
+        Znodes znodes = connect(link).znodes();
+        Znodes other = connect().znodes();
+        other.set(path + "/old", SECOND);
+
+        link.loseRequest(FIRST.text(), () -> {});
+        znodes.set(path + "/old", FIRST);
+        link.loseRequest(
+                FIRST.text(),
+                () -> Pending.of(() -> other.create(path + "/new/sibling", SECOND))
+                        .result()
+                        .join());
+        znodes.set(path + "/new/own", FIRST);
+
+        assertThat(other.read(path + "/old").map(ZnodeValue::version)).contains(1);
+        assertThat(other.read(path + "/new/own")).contains(FIRST);
+    }
+
+    @Test
+    void aTransactionThatIsTooLargeSaysSo() throws Exception {
+        Transaction large = connect().znodes().transaction();
+        for (int i = 0; i < 1000; i++) {
+            large.create(path + "/" + i, ZnodeValue.of(new byte[990]));
+        }
+        assertThatExceptionOfType(RequestException.class)
+                .isThrownBy(large::commit)
+                .withMessageContaining("jute.maxbuffer");
+    }
+
+    @Test
     void threadsThatShareAZnodeWasteNoTxn() throws Exception {
         Znodes znodes = connect().znodes();
         znodes.set(path, FIRST);

@@ -160,7 +160,8 @@ final class CallChecker {
     private static void check(ZnodeCall call, CompletableFuture<?> result) {
         if (!result.isCompletedExceptionally()) {
             Object value = Objects.requireNonNull(result.resultNow());
-            call.client.process.note(() -> "RETURNS " + value + " from " + call);
+            // The text of a response names its array, which differs between two runs of a seed.
+            call.client.process.note(() -> "RETURNS " + (call.isRead() ? "" : value + " ") + "from " + call);
             if (call.lease != null && !call.lease.isValid() && call.isRead()) {
                 throw Guarantee.R_GUARD.violation("%s succeeds after the end of its lease", call);
             }

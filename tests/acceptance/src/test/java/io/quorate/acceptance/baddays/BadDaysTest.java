@@ -13,7 +13,7 @@ import org.junit.jupiter.api.condition.OS;
 final class BadDaysTest extends OnTestbed {
 
     @Test
-    void quorateIsNoWorseThanZooKeeper() throws Exception {
+    void quorateIsNoWorseThanZooKeeperAndItsClientNoWorseThanCurator() throws Exception {
         new Comparison(testbed, Archive.TARGET.resolve("bad-days"), 6)
                 .assertNoWorse(Schedule.all(Long.getLong("baddays.seed", 1)));
     }

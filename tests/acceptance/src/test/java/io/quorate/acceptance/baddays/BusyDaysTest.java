@@ -13,7 +13,7 @@ import org.junit.jupiter.api.condition.OS;
 final class BusyDaysTest extends OnTestbed {
 
     @Test
-    void quorateIsNoWorseThanZooKeeper() throws Exception {
+    void quorateIsNoWorseThanZooKeeperAndItsClientNoWorseThanCurator() throws Exception {
         new Comparison(testbed, Archive.TARGET.resolve("busy-days"), 1).assertNoWorse(Schedule.busyDays());
     }
 }

@@ -1,8 +1,12 @@
 package io.quorate.acceptance.baddays;
 
+import static java.util.stream.Collectors.toSet;
+
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// What one client does. All schedules have the same clients, and all servers nearly the same, so it matters little
@@ -13,7 +17,13 @@ import java.util.stream.Stream;
 /// @param holds the locks that it acquires before the schedule begins
 /// @param awaits the locks that it waits for, and then keeps
 record Client(String name, int server, int sessionMillis, boolean writes, List<String> holds, List<String> awaits) {
+    static final String CURATOR = "curator";
+    static final String KAZOO = "kazoo";
+    static final String COORDINATOR = "coordinator";
+
+    /// Curator and kazoo, by which the servers are compared.
     private static final int LIBRARIES = 2;
+
     static final int LEADER = 2;
     static final int LONG_SESSION_MILLIS = 30_000;
     static final int WRITE_PAUSE_MILLIS = 500;
@@ -44,7 +54,18 @@ record Client(String name, int server, int sessionMillis, boolean writes, List<S
         return clients;
     }
 
-    /// Counts among the living clients of one server, of both libraries.
+    /// Each can reach only its own server, so its writes show when that server commits: see {@link LostLease}.
+    static List<Client> witnesses() {
+        return IntStream.rangeClosed(0, LEADER)
+                .mapToObj(at -> new Client("witness-at-" + at, at, LONG_SESSION_MILLIS, true, List.of(), List.of()))
+                .toList();
+    }
+
+    static Set<String> names(List<Client> clients) {
+        return clients.stream().map(Client::name).collect(toSet());
+    }
+
+    /// Counts among the living clients of one server, of Curator and kazoo.
     static int countAtOneServer(Predicate<Client> condition) {
         Stream<Client> atLeader = of("any").stream().filter(client -> client.server == LEADER);
         return LIBRARIES * (int) atLeader.filter(condition).count();

@@ -62,7 +62,7 @@ enum Column {
                 Client.countAtOneServer(client -> schedule.isBorderline(client) || schedule.canHitTwice(client));
             // A client that gives up has a third of its timeout left. For the Java client with the shortest session,
             // the wait before it reconnects can take most of that.
-            case LOST_SESSIONS -> Client.of("curator").stream().anyMatch(schedule::canDisconnect) ? 1 : 0;
+            case LOST_SESSIONS -> Client.of(Client.CURATOR).stream().anyMatch(schedule::canDisconnect) ? 1 : 0;
             // A disconnect fails a request only if one is in flight at that moment.
             case FAILED_REQUESTS -> writers;
             // A write begins up to one pause after the fault. Servers notice a long fault at a tick.

@@ -13,10 +13,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/// Runs schedules against both systems, and writes `table.md` and a timeline of each trial to `report`. Properties:
+/// Runs schedules against both systems. It writes to `report` a timeline of each trial, `table.md`, which compares the
+/// systems, and `libraries.md`, which compares the client libraries on each system. Properties:
 ///
 /// - `baddays.schedules`: a regular expression for the names of the schedules; default: all
-/// - `baddays.systems`: `QUORATE` or `APACHE`, to measure one without comparing; default: both
+/// - `baddays.systems`: `QUORATE` or `APACHE`, to compare only the libraries on it; default: both
 /// - `baddays.home`: an unpacked archive of Quorate; default: this build
 /// - `baddays.together`: how many trials run at the same time
 record Comparison(Testbed testbed, Path report, int together) {
@@ -40,29 +41,36 @@ record Comparison(Testbed testbed, Path report, int together) {
         var batches = rows.stream()
                 .flatMap(row -> systems().stream().map(system -> new Task(row, system)))
                 .gather(Gatherers.windowFixed(Integer.getInteger("baddays.together", together)));
+        var libraries = new ArrayList<LibraryRow>();
         for (List<Task> batch : batches.toList()) {
-            runTogether(batch);
+            libraries.addAll(runTogether(batch));
+            Files.writeString(report.resolve("libraries.md"), LibraryRow.table(libraries));
             Files.writeString(report.resolve("table.md"), Row.table(rows));
         }
-        System.out.print(Row.table(rows));
-        assertThat(rows.stream()
-                        .filter(row -> !row.worse().isEmpty())
-                        .map(row -> row.schedule().name() + " " + row.worse()))
-                .as("where Quorate is worse; see %s", report)
+        System.out.print(Row.table(rows) + "\n" + LibraryRow.table(libraries));
+        Stream<String> ofServers = rows.stream()
+                .filter(row -> !row.worse().isEmpty())
+                .map(row -> row.schedule().name() + " " + row.worse());
+        assertThat(Stream.concat(ofServers, LibraryRow.findings(libraries).stream()))
+                .as("where Quorate is worse than ZooKeeper, or its client than Curator; see %s", report)
                 .isEmpty();
     }
 
     /// All trials end a phase before the next begins, so that starting servers do not disturb a measurement.
-    private void runTogether(List<Task> tasks) throws Exception {
+    private List<LibraryRow> runTogether(List<Task> tasks) throws Exception {
         var trials = new ArrayList<Trial>();
+        var libraries = new ConcurrentHashMap<Trial, LibraryRow>();
         try {
             tasks.forEach(task -> trials.add(new Trial(testbed, task.row.schedule(), task.flavor)));
             Parallel.forEach(trials, Trial::startServers);
             Parallel.forEach(trials, Trial::startClients);
             Parallel.forEach(trials, trial -> {
                 String timeline = "%s-%s.txt".formatted(trial.schedule.name(), trial.flavor);
-                tasks.get(trials.indexOf(trial)).row.results().put(trial.flavor, trial.run(report.resolve(timeline)));
+                Trial.Outcome outcome = trial.run(report.resolve(timeline));
+                tasks.get(trials.indexOf(trial)).row.results().put(trial.flavor, outcome.servers());
+                libraries.put(trial, outcome.libraries());
             });
+            return trials.stream().map(libraries::get).toList();
         } finally {
             Parallel.forEach(trials, Trial::close);
         }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// What the clients of one ensemble have seen, and the figures that follow from it. Thread-safe.
 final class Journal {
@@ -16,7 +17,10 @@ final class Journal {
         ACQUIRED,
         CONNECTED,
         SUSPENDED,
+        /// Unlike `SUSPENDED`, this leaves a coordinator its leases.
+        DISCONNECTED,
         LOST,
+        LEASE_LOST,
         DIED,
         /// A write is due. It is repeated after each failure, until it has succeeded.
         WRITING,
@@ -35,7 +39,7 @@ final class Journal {
     }
 
     /// @param nanos of the machine's monotonic clock, which Java and Python share
-    /// @param detail for `ACQUIRED`, the lock
+    /// @param detail for `ACQUIRED` and `LEASE_LOST`, the lock
     record Entry(long nanos, String client, Kind kind, String detail) {}
 
     private final List<Entry> entries = new ArrayList<>();
@@ -49,7 +53,7 @@ final class Journal {
     }
 
     /// In the order of time, and without what a client reports after its death.
-    private synchronized List<Entry> until(long endNanos) {
+    synchronized List<Entry> until(long endNanos) {
         var dead = new HashSet<String>();
         var result = new ArrayList<Entry>();
         entries.sort(comparingLong(Entry::nanos));
@@ -71,9 +75,18 @@ final class Journal {
     }
 
     /// A copy with the entries of these clients.
-    synchronized Journal of(Set<String> clients) {
+    Journal of(Set<String> clients) {
+        return filter(clients::contains);
+    }
+
+    /// A copy with the entries of all other clients, and those of no client.
+    Journal without(Set<String> clients) {
+        return filter(client -> !clients.contains(client));
+    }
+
+    private synchronized Journal filter(Predicate<String> clients) {
         var part = new Journal();
-        entries.stream().filter(entry -> clients.contains(entry.client())).forEach(part::add);
+        entries.stream().filter(entry -> clients.test(entry.client())).forEach(part::add);
         return part;
     }
 
@@ -116,11 +129,12 @@ final class Journal {
     }
 
     /// A client owns a lock from acquiring it until it is told `SUSPENDED` or `LOST`, and again when it has resumed
-    /// the same session.
+    /// the same session. A coordinator owns a lock until it is told that its lease or its session is lost.
     private static final class Replay {
         private final long startNanos;
         private final Map<String, Set<String>> holdersByLock = new HashMap<>();
         private final Set<String> disconnected = new HashSet<>();
+        private final Set<String> suspended = new HashSet<>();
         private final Map<String, Long> sharedNanosByLock = new HashMap<>();
         private final Map<String, Long> orphanedSinceByLock = new HashMap<>();
         private final Map<String, Long> waitingSinceByClient = new HashMap<>();
@@ -151,8 +165,17 @@ final class Journal {
                             .add(client);
                     orphanedSinceByLock.remove(entry.detail());
                 }
-                case CONNECTED -> disconnected.remove(client);
-                case SUSPENDED -> onDisconnect(client, count);
+                case CONNECTED -> {
+                    disconnected.remove(client);
+                    suspended.remove(client);
+                }
+                case SUSPENDED -> {
+                    onDisconnect(client, count);
+                    suspended.add(client);
+                }
+                case DISCONNECTED -> onDisconnect(client, count);
+                case LEASE_LOST ->
+                    holdersByLock.getOrDefault(entry.detail(), new HashSet<>()).remove(client);
                 case LOST -> {
                     onDisconnect(client, count);
                     lostSessions += count;
@@ -191,7 +214,7 @@ final class Journal {
             nowNanos += passedNanos;
             holdersByLock.forEach((lock, holders) -> {
                 if (holders.stream()
-                                .filter(client -> !disconnected.contains(client))
+                                .filter(client -> !suspended.contains(client))
                                 .count()
                         > 1) {
                     sharedNanosByLock.merge(lock, passedNanos, Long::sum);

@@ -9,6 +9,7 @@ import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.HangingDisk;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Testbed;
+import io.quorate.acceptance.load.Parallel;
 import io.quorate.harness.TcpProxy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,10 +20,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /// One schedule against one system. Call {@link #startServers}, {@link #startClients} and {@link #run}, in this order.
 final class Trial implements AutoCloseable {
@@ -49,13 +50,17 @@ final class Trial implements AutoCloseable {
     private final Journal journal = new Journal();
     private final CuratorClients curator = new CuratorClients(journal);
     private final KazooClients kazoo;
+    private final CoordinatorClients coordinators = new CoordinatorClients(journal);
 
     /// The only way to a server for the holders that die. To the server, closing it is like `kill -9` of the client.
-    private final List<TcpProxy> lifelines = new ArrayList<>();
+    private final List<TcpProxy> lifelines = new CopyOnWriteArrayList<>();
 
-    private final List<String> dying = new ArrayList<>();
+    private final List<String> dying = new CopyOnWriteArrayList<>();
 
     private Overload.Load load = () -> {};
+
+    /// @param servers what all clients have noticed but the coordinators and the witnesses
+    record Outcome(Result servers, LibraryRow libraries) {}
 
     Trial(Testbed testbed, Schedule schedule, Flavor flavor) {
         this.schedule = schedule;
@@ -97,30 +102,66 @@ final class Trial implements AutoCloseable {
         if (schedule.overload() != null) {
             load = schedule.overload().prepare(stress, servers);
         }
-        for (Client client : Client.of("curator")) {
-            curator.start(client, hostsFor(client, servers));
+        for (Client witness : Client.witnesses()) {
+            if (servers.get(witness.server()).alive()) {
+                curator.start(witness, servers.get(witness.server()).address());
+            }
         }
-        for (Client client : Client.of("kazoo")) {
-            kazoo.start(client, hostsFor(client, servers));
+        Parallel.forEach(List.of(Client.CURATOR, Client.KAZOO, Client.COORDINATOR), it -> start(it, servers));
+    }
+
+    private void start(String library, List<Member> servers) throws Exception {
+        List<Client> clients = Client.of(library);
+        if (library.equals(Client.COORDINATOR)) {
+            // Each needs several sessions to reach its server. One after the other, they would prolong the trial.
+            for (boolean awaits : List.of(false, true)) {
+                Parallel.forEach(
+                        clients.stream().filter(it -> it.awaits().isEmpty() != awaits).toList(), client -> {
+                    String hosts = hostsFor(client, servers);
+                    coordinators.start(client, hosts, client.dies() ? hosts : firstAlive(client, servers));
+                });
+            }
+            return;
         }
-        Stream.concat(Client.of("curator").stream(), Client.of("kazoo").stream())
-                .filter(Client::hasLongSession)
-                .forEach(client -> journal.add(client.name(), Kind.LONG_SESSION, ""));
+        for (Client client : clients) {
+            if (library.equals(Client.CURATOR)) {
+                curator.start(client, hostsFor(client, servers));
+            } else {
+                kazoo.start(client, hostsFor(client, servers));
+            }
+            if (client.hasLongSession()) {
+                journal.add(client.name(), Kind.LONG_SESSION, "");
+            }
+        }
+    }
+
+    /// Where the other libraries begin.
+    private static String firstAlive(Client client, List<Member> servers) {
+        return inOrderOf(client, servers).stream()
+                .filter(Member::alive)
+                .findFirst()
+                .orElseThrow()
+                .address();
     }
 
     private String hostsFor(Client client, List<Member> servers) {
         if (client.dies()) {
             dying.add(client.name());
-            lifelines.add(TcpProxy.to(servers.get(client.server()).clientPort()));
-            return lifelines.getLast().address();
+            TcpProxy lifeline = TcpProxy.to(servers.get(client.server()).clientPort());
+            lifelines.add(lifeline);
+            return lifeline.address();
         }
+        return Ensemble.connectString(inOrderOf(client, servers));
+    }
+
+    private static List<Member> inOrderOf(Client client, List<Member> servers) {
         var rotated = new ArrayList<>(servers);
         Collections.rotate(rotated, -client.server());
-        return Ensemble.connectString(rotated);
+        return rotated;
     }
 
     /// @param timeline the file for what has happened when
-    Result run(Path timeline) throws Exception {
+    Outcome run(Path timeline) throws Exception {
         Thread.sleep(WARM_UP);
         for (Member member : ensemble.running()) {
             long sessions =
@@ -141,11 +182,14 @@ final class Trial implements AutoCloseable {
         while (true) {
             long endNanos = System.nanoTime();
             kazoo.collect();
-            Result result = journal.result(startNanos, endNanos);
-            if (result.deadLocksAreFree() || endNanos - startNanos > PATIENCE.toNanos()) {
+            if (journal.result(startNanos, endNanos).deadLocksAreFree() || endNanos - startNanos > PATIENCE.toNanos()) {
+                LibraryRow libraries = LibraryRow.of(schedule, flavor, journal, startNanos, endNanos);
+                libraries.leases().forEach(lease -> journal.add(lease.note()));
                 Files.write(timeline, journal.timeline(startNanos, endNanos));
                 assertThat(ensemble.running()).as("servers at the end").isEqualTo(ensemble.members());
-                return result;
+                Journal others = journal.without(Client.names(Client.of(Client.COORDINATOR)))
+                        .without(Client.names(Client.witnesses()));
+                return new Outcome(others.result(startNanos, endNanos), libraries);
             }
             Thread.sleep(POLL);
         }
@@ -191,8 +235,10 @@ final class Trial implements AutoCloseable {
     @Override
     public void close() throws IOException {
         kazoo.close();
-        curator.close();
+        // A coordinator that is refused gives up closing its session at once.
         lifelines.forEach(TcpProxy::close);
+        coordinators.close();
+        curator.close();
         stress.close();
         ensemble.close();
     }

@@ -41,10 +41,11 @@ final class CoordinatorClients implements AutoCloseable {
         coordinators.add(coordinator);
         coordinator.onStatusChange(new StatusRecorder(name));
         for (String lock : client.holds()) {
-            acquire(name, coordinator, lock);
+            Lease lease = acquire(name, coordinator, lock);
+            inBackground(name, () -> keep(name, coordinator, lock, lease));
         }
         for (String lock : client.awaits()) {
-            inBackground(name, () -> acquire(name, coordinator, lock));
+            inBackground(name, () -> keep(name, coordinator, lock, acquire(name, coordinator, lock)));
         }
         if (client.writes()) {
             coordinator.znodes().set("/" + name, ZnodeValue.of(""));
@@ -82,15 +83,24 @@ final class CoordinatorClients implements AutoCloseable {
         }));
     }
 
-    /// Keeps the lease until it is lost.
-    private void acquire(String name, Coordinator coordinator, String lock) throws InterruptedException {
+    private Lease acquire(String name, Coordinator coordinator, String lock) throws InterruptedException {
         Lease lease = coordinator.lock(lock).acquire();
         journal.add(name, Kind.ACQUIRED, lock);
-        lease.onLost(() -> {
-            journal.add(name, Kind.LEASE_LOST, lock);
-            journal.add(name, Kind.NOTE, "the reason is " + lease.loss().orElseThrow());
-            lease.close();
-        });
+        return lease;
+    }
+
+    /// Queues again after a loss. So it always owns an ephemeral znode, as Curator's holder does while its session
+    /// lasts: Quorate treats other sessions differently.
+    private void keep(String name, Coordinator coordinator, String lock, Lease first) throws InterruptedException {
+        for (Lease lease = first; !closed; lease = acquire(name, coordinator, lock)) {
+            try {
+                lease.awaitEnd();
+                journal.add(name, Kind.LEASE_LOST, lock);
+                journal.add(name, Kind.NOTE, "the reason is " + lease.loss().orElseThrow());
+            } finally {
+                lease.close();
+            }
+        }
     }
 
     /// Each value is new. With equal ones, `set` could take an earlier write for one whose reply was lost.

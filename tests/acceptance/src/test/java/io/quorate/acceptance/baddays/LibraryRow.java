@@ -26,8 +26,10 @@ record LibraryRow(
         List<Result> results = Stream.of(Client.COORDINATOR, Client.CURATOR, Client.KAZOO)
                 .map(library -> journal.of(Client.names(Client.of(library))).result(startNanos, endNanos))
                 .toList();
-        return new LibraryRow(
-                schedule, flavor, results.get(0), results.get(1), results.get(2), LostLease.in(journal.until(endNanos)));
+        List<LostLease> leases = LostLease.in(journal.until(endNanos)).stream()
+                .filter(lease -> lease.nanos() >= startNanos)
+                .toList();
+        return new LibraryRow(schedule, flavor, results.get(0), results.get(1), results.get(2), leases);
     }
 
     /// In which trials the coordinator is worse than Curator, and in which sums. Chance can cost a session in one
@@ -46,7 +48,10 @@ record LibraryRow(
     }
 
     private static int sum(List<LibraryRow> rows, Flavor flavor, ToIntFunction<LibraryRow> figure) {
-        return rows.stream().filter(row -> row.flavor == flavor).mapToInt(figure).sum();
+        return rows.stream()
+                .filter(row -> row.flavor == flavor)
+                .mapToInt(figure)
+                .sum();
     }
 
     private List<String> findings() {

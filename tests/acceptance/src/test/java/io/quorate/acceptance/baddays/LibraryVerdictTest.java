@@ -66,8 +66,7 @@ final class LibraryVerdictTest {
     void oneMoreFailedCallIsWorse() {
         at(1_000, "kazoo-writes-at-0", Kind.FAILED);
         at(1_000, "coordinator-writes-at-0", Kind.FAILED);
-        assertThat(findings("follower-cut"))
-                .containsExactly("follower-cut on QUORATE: failed requests 1 / 0 / 1");
+        assertThat(findings("follower-cut")).containsExactly("follower-cut on QUORATE: failed requests 1 / 0 / 1");
 
         at(1_000, "curator-writes-at-1", Kind.FAILED);
         assertThat(findings("follower-cut")).isEmpty();

@@ -32,7 +32,8 @@ record LostLease(String holder, long nanos, boolean isSooner, long promptServers
     }
 
     /// A proof is good for five sixths of the timeout. On ZooKeeper, it is up to five twelfths old when the next is
-    /// due, so a lease survives a shorter stall than the other five twelfths. The witness's pause can hide the start
+    /// due, so a lease survives a shorter stall than the other five twelfths. The witness's pause can hide the
+    start
     /// of such a stall, but a quarter of the shortest timeout remains.
     private static LostLease judge(Client holder, long nanos, List<Entry> entries) {
         long timeoutNanos = MILLISECONDS.toNanos(holder.sessionMillis());

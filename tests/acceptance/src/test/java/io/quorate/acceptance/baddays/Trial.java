@@ -116,10 +116,13 @@ final class Trial implements AutoCloseable {
             // Each needs several sessions to reach its server. One after the other, they would prolong the trial.
             for (boolean awaits : List.of(false, true)) {
                 Parallel.forEach(
-                        clients.stream().filter(it -> it.awaits().isEmpty() != awaits).toList(), client -> {
-                    String hosts = hostsFor(client, servers);
-                    coordinators.start(client, hosts, client.dies() ? hosts : firstAlive(client, servers));
-                });
+                        clients.stream()
+                                .filter(it -> it.awaits().isEmpty() != awaits)
+                                .toList(),
+                        client -> {
+                            String hosts = hostsFor(client, servers);
+                            coordinators.start(client, hosts, client.dies() ? hosts : firstAlive(client, servers));
+                        });
             }
             return;
         }

@@ -54,7 +54,8 @@ record Client(String name, int server, int sessionMillis, boolean writes, List<S
         return clients;
     }
 
-    /// Each can reach only its own server, so its writes show when that server commits: see {@link LostLease}.
+    /// Each can reach only its own server, so its writes show when that server commits: see
+    /// {@link LostLease}.
     static List<Client> witnesses() {
         return IntStream.rangeClosed(0, LEADER)
                 .mapToObj(at -> new Client("witness-at-" + at, at, LONG_SESSION_MILLIS, true, List.of(), List.of()))

@@ -13,8 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/// Runs schedules against both systems. It writes to `report` a timeline of each trial, `table.md`, which compares the
-/// systems, and `libraries.md`, which compares the client libraries on each system. Properties:
+/// Runs schedules against both systems. It writes to `report` a timeline of each trial, `table.md`,
+/// which compares the systems, and `libraries.md`, which compares the client libraries on each
+/// system. Properties:
 ///
 /// - `baddays.schedules`: a regular expression for the names of the schedules; default: all
 /// - `baddays.systems`: `QUORATE` or `APACHE`, to compare only the libraries on it; default: both

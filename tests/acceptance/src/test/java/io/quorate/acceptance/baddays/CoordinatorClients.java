@@ -53,7 +53,8 @@ final class CoordinatorClients implements AutoCloseable {
         }
     }
 
-    /// A coordinator always shuffles its servers. A proxy could steer it, but would hide refused connections.
+    /// A coordinator always shuffles its servers. A proxy could steer it, but would hide refused
+    /// connections.
     private static Coordinator connect(Client client, String hosts, String first) throws InterruptedException {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             Coordinator coordinator = Coordinator.builder(hosts)
@@ -89,8 +90,8 @@ final class CoordinatorClients implements AutoCloseable {
         return lease;
     }
 
-    /// Queues again after a loss. So it always owns an ephemeral znode, as Curator's holder does while its session
-    /// lasts: Quorate treats other sessions differently.
+    /// Queues again after a loss. So it always owns an ephemeral znode, as Curator's holder does
+    /// while its session lasts: Quorate treats other sessions differently.
     private void keep(String name, Coordinator coordinator, String lock, Lease first) throws InterruptedException {
         for (Lease lease = first; !closed; lease = acquire(name, coordinator, lock)) {
             try {
@@ -103,7 +104,8 @@ final class CoordinatorClients implements AutoCloseable {
         }
     }
 
-    /// Each value is new. With equal ones, `set` could take an earlier write for one whose reply was lost.
+    /// Each value is new. With equal ones, `set` could take an earlier write for one whose reply
+    /// was lost.
     private void keepWriting(String name, Coordinator coordinator) throws InterruptedException {
         for (long number = 0; !closed; number++) {
             journal.add(name, Kind.WRITING, "");

@@ -128,8 +128,9 @@ final class Journal {
                 .toList();
     }
 
-    /// A client owns a lock from acquiring it until it is told `SUSPENDED` or `LOST`, and again when it has resumed
-    /// the same session. A coordinator owns a lock until it is told that its lease or its session is lost.
+    /// A client owns a lock from acquiring it until it is told `SUSPENDED` or `LOST`, and again
+    /// when it has resumed the same session. A coordinator owns a lock until it is told that its
+    /// lease or its session is lost.
     private static final class Replay {
         private final long startNanos;
         private final Map<String, Set<String>> holdersByLock = new HashMap<>();

@@ -11,7 +11,8 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
-/// What the clients of each library have noticed in one trial, so of the same faults of the same servers.
+/// What the clients of each library have noticed in one trial, so of the same faults of the same
+/// servers.
 record LibraryRow(
         Schedule schedule, Flavor flavor, Result coordinator, Result curator, Result kazoo, List<LostLease> leases) {
     private static final List<Column> COLUMNS = List.of(
@@ -32,8 +33,8 @@ record LibraryRow(
         return new LibraryRow(schedule, flavor, results.get(0), results.get(1), results.get(2), leases);
     }
 
-    /// In which trials the coordinator is worse than Curator, and in which sums. Chance can cost a session in one
-    /// trial, but is no excuse in the sum of a system's trials.
+    /// In which trials the coordinator is worse than Curator, and in which sums. Chance can cost a
+    /// session in one trial, but is no excuse in the sum of a system's trials.
     static List<String> findings(List<LibraryRow> rows) {
         var findings = new ArrayList<String>();
         rows.forEach(row -> findings.addAll(row.findings()));
@@ -75,8 +76,8 @@ record LibraryRow(
         };
     }
 
-    /// After its pause, ZooKeeper's leader expires sessions whose requests it has not read yet. No lease allows for
-    /// that: see `docs/decisions/recipes.md`.
+    /// After its pause, ZooKeeper's leader expires sessions whose requests it has not read yet. No
+    /// lease allows for that: see `docs/decisions/recipes.md`.
     private boolean mayExpireSessionsEarly() {
         return flavor == Flavor.APACHE
                 && schedule.incidents().stream().anyMatch(it -> it.role() == Mode.LEADER && it.fault() == Fault.FREEZE);

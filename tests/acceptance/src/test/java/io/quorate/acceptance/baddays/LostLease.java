@@ -10,13 +10,15 @@ import java.util.Locale;
 
 /// A lease that a coordinator has given up, and whether it had to.
 ///
-/// The coordinator's own account is no evidence. A committed write proves a lease, so the evidence comes from the
-/// {@link Client#witnesses}, which write through one server each. If two servers have committed promptly, the lease
-/// could be proven: the holder was at one of them, or would have reached one with its first move.
+/// The coordinator's own account is no evidence. A committed write proves a lease, so the evidence
+/// comes from the {@link Client#witnesses}, which write through one server each. If two servers
+/// have committed promptly, the lease could be proven: the holder was at one of them, or would have
+/// reached one with its first move.
 ///
-/// @param isSooner whether the Curator client with the same part still had its connection and its first session
-/// @param promptServers those whose witness has waited for less than a quarter of the holder's session timeout in
-///     all, during the time for which the last proof was good
+/// @param isSooner whether the Curator client with the same part still had its connection and its
+///     first session
+/// @param promptServers those whose witness has waited for less than a quarter of the holder's
+///     session timeout in all, during the time for which the last proof was good
 record LostLease(String holder, long nanos, boolean isSooner, long promptServers) {
 
     static List<LostLease> in(List<Entry> entries) {
@@ -31,10 +33,10 @@ record LostLease(String holder, long nanos, boolean isSooner, long promptServers
         return lost;
     }
 
-    /// A proof is good for five sixths of the timeout. On ZooKeeper, it is up to five twelfths old when the next is
-    /// due, so a lease survives a shorter stall than the other five twelfths. The witness's pause can hide the
-    start
-    /// of such a stall, but a quarter of the shortest timeout remains.
+    /// A proof is good for five sixths of the timeout. On ZooKeeper, it is up to five twelfths old
+    /// when the next is due, so a lease survives a shorter stall than the other five twelfths. The
+    /// witness's pause can hide the start of such a stall, but a quarter of the shortest timeout
+    /// remains.
     private static LostLease judge(Client holder, long nanos, List<Entry> entries) {
         long timeoutNanos = MILLISECONDS.toNanos(holder.sessionMillis());
         long prompt = Client.witnesses().stream()
@@ -45,7 +47,8 @@ record LostLease(String holder, long nanos, boolean isSooner, long promptServers
         return new LostLease(holder.name(), nanos, keepsLocks(curator, nanos, entries), prompt);
     }
 
-    /// All time but the planned pauses counts, so also the time in which the JVM of all these clients did not run.
+    /// All time but the planned pauses counts, so also the time in which the JVM of all these
+    /// clients did not run.
     private static long waitedNanos(Client witness, long fromNanos, long toNanos, List<Entry> entries) {
         long waitedNanos = 0;
         long dueNanos = fromNanos;

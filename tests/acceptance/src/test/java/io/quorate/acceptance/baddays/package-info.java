@@ -4,8 +4,8 @@
 /// same time and with the shipped settings. The clients are Curator and kazoo. Faults affect only the servers: each
 /// client can always reach all three.
 ///
-/// Quorate's own client runs in the same trials. It does not count for the servers' figures, but is compared with
-/// Curator on each system: see {@link io.quorate.acceptance.baddays.LibraryRow}.
+/// Quorate's own client runs in the same trials. It does not count for the servers' figures, but is
+/// compared with Curator on each system: see {@link io.quorate.acceptance.baddays.LibraryRow}.
 ///
 /// Unlike other tests, these wait for times and compare times, as times are their subject. The limit is ZooKeeper's
 /// result on the same machine at the same moment, plus the tolerance of a

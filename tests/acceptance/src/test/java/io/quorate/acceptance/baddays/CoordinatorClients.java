@@ -48,7 +48,6 @@ final class CoordinatorClients implements AutoCloseable {
             inBackground(name, () -> keep(name, coordinator, lock, acquire(name, coordinator, lock)));
         }
         if (client.writes()) {
-            coordinator.znodes().set("/" + name, ZnodeValue.of(""));
             inBackground(name, () -> keepWriting(name, coordinator));
         }
     }

@@ -6,8 +6,11 @@ import io.quorate.client.Coordinator;
 import io.quorate.client.Lease;
 import io.quorate.client.RequestException;
 import io.quorate.client.ZnodeValue;
+import io.quorate.harness.Eventually;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
@@ -22,6 +25,8 @@ final class CoordinatorClients implements AutoCloseable {
     private final Journal journal;
     private final List<Coordinator> coordinators = new CopyOnWriteArrayList<>();
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
+    private final List<Runnable> waiterStarts = new CopyOnWriteArrayList<>();
+    private final Map<String, Lease> lastLeaseByLock = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
     private interface Work {
@@ -45,11 +50,21 @@ final class CoordinatorClients implements AutoCloseable {
             inBackground(name, () -> keep(name, coordinator, lock, lease));
         }
         for (String lock : client.awaits()) {
-            inBackground(name, () -> keep(name, coordinator, lock, acquire(name, coordinator, lock)));
+            Work waiter = () -> keep(name, coordinator, lock, acquire(name, coordinator, lock));
+            waiterStarts.add(() -> inBackground(name, waiter));
         }
         if (client.writes()) {
             inBackground(name, () -> keepWriting(name, coordinator));
         }
+    }
+
+    /// Call it after the warm-up. Cold servers can cost a holder its lease, and a waiter would then
+    /// keep the lock, so that no fault would meet a short lease.
+    void startWaiters() {
+        Eventually.holds(
+                "all holders have their leases",
+                () -> lastLeaseByLock.values().stream().allMatch(Lease::isValid));
+        waiterStarts.forEach(Runnable::run);
     }
 
     /// A coordinator always shuffles its servers. A proxy could steer it, but would hide refused
@@ -86,6 +101,7 @@ final class CoordinatorClients implements AutoCloseable {
     private Lease acquire(String name, Coordinator coordinator, String lock) throws InterruptedException {
         Lease lease = coordinator.lock(lock).acquire();
         journal.add(name, Kind.ACQUIRED, lock);
+        lastLeaseByLock.put(lock, lease);
         return lease;
     }
 

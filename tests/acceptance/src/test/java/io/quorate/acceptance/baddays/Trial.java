@@ -114,16 +114,10 @@ final class Trial implements AutoCloseable {
         List<Client> clients = Client.of(library);
         if (library.equals(Client.COORDINATOR)) {
             // Each needs several sessions to reach its server. One after the other, they would prolong the trial.
-            for (boolean awaits : List.of(false, true)) {
-                Parallel.forEach(
-                        clients.stream()
-                                .filter(it -> it.awaits().isEmpty() != awaits)
-                                .toList(),
-                        client -> {
-                            String hosts = hostsFor(client, servers);
-                            coordinators.start(client, hosts, client.dies() ? hosts : firstAlive(client, servers));
-                        });
-            }
+            Parallel.forEach(clients, client -> {
+                String hosts = hostsFor(client, servers);
+                coordinators.start(client, hosts, client.dies() ? hosts : firstAlive(client, servers));
+            });
             return;
         }
         for (Client client : clients) {
@@ -166,6 +160,7 @@ final class Trial implements AutoCloseable {
     /// @param timeline the file for what has happened when
     Outcome run(Path timeline) throws Exception {
         Thread.sleep(WARM_UP);
+        coordinators.startWaiters();
         for (Member member : ensemble.running()) {
             long sessions =
                     member.ask("cons").lines().filter(it -> it.contains("sid=")).count();

@@ -423,9 +423,10 @@ final class Session {
         calls.disconnected(why);
     }
 
-    /// After a third more than the timeout, the ensemble has expired the session.
+    /// After a third more than the timeout, a working ensemble has expired the session. But after an outage of all
+    /// servers, the session lives on, so a client that would open another one waits longer.
     void expireIfOverdue() {
-        long limitMillis = timeoutMillis / 3 * 4L;
+        long limitMillis = listener.retriesCalls() ? timeoutMillis * 2L : timeoutMillis / 3 * 4L;
         if (exists() && System.nanoTime() - lastHeardNanos >= TimeUnit.MILLISECONDS.toNanos(limitMillis)) {
             end(ConnectionState.EXPIRED, Failure.SESSION_EXPIRED, "no server for " + limitMillis + " ms");
         }

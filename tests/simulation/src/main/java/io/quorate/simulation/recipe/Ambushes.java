@@ -86,7 +86,8 @@ final class Ambushes {
 
     /// Faults for the writes of applications, which are few among the heartbeats and the requests of locks.
     void aimAtChanges(RecipeClient client, Wire wire, Request request, @Nullable Attempt lease, RecipeClient operator) {
-        if (stage.isCalm() || client == operator) {
+        // The checkers know a session of the operator only once it is connected.
+        if (stage.isCalm() || client == operator || !operator.isConnected()) {
             return;
         }
         if (lease == null || !Locks.isGuardedWrite(request)) {

@@ -16,8 +16,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// One call on the znodes of a {@link Subtree}, with or without a lease. Its txns must do what was asked, and its
-/// result
-/// must be true of some state between its begin and its end.
+/// result must be true of some state between its begin and its end.
 final class ZnodeCall {
     enum Kind {
         COMMIT,

@@ -3,16 +3,13 @@ package io.quorate.client;
 import io.quorate.model.Acl;
 import io.quorate.model.EventType;
 import io.quorate.model.OpCode;
-import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
-import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.recipe.Contender;
 import io.quorate.recipe.Environment;
 import io.quorate.recipe.RecipeFailure;
 import io.quorate.recipe.Recipes;
 import io.quorate.recipe.Reply;
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Objects;
@@ -51,7 +48,7 @@ final class RecipeRunner implements Environment, Session.Listener {
     /// Outlives the sessions, so that a new one knows the current servers and why they have failed.
     private final ServerSelector servers;
 
-    private final MemberWatch members;
+    private final EnsembleTracker ensemble;
 
     /// Completes when a server has accepted or rejected this client for the first time.
     private final CompletableFuture<Void> firstAnswer = new CompletableFuture<>();
@@ -71,15 +68,12 @@ final class RecipeRunner implements Environment, Session.Listener {
     /// The tasks of {@link #runLater}, which keep the timer alive.
     private int retries;
 
-    /// The highest zxid of the previous session, until a server has accepted the next one.
-    private long formerZxid;
-
     RecipeRunner(ClientSettings wanted, List<Request.Auth> credentials, List<Acl> acl, CoordinatorLog log) {
         this.log = log;
         this.status = new StatusTracker(log);
         this.servers = ServerSelector.of(wanted.servers());
         this.settings = wanted.withReadOnlyAllowed(false);
-        this.members = new MemberWatch(wanted);
+        this.ensemble = new EnsembleTracker(this, servers, new MemberWatch(wanted));
         this.credentials = List.copyOf(credentials);
         // The recipes add the chroot themselves, so that they can create it.
         String chroot = wanted.servers().chroot().prefix();
@@ -241,7 +235,9 @@ final class RecipeRunner implements Environment, Session.Listener {
     }
 
     private void openSession() {
-        formerZxid = session == null ? 0 : Math.max(formerZxid, session.lastZxid());
+        if (session != null) {
+            ensemble.onEnded(session);
+        }
         Session opened = new Session(settings, servers, null, this);
         session = opened;
         start(opened);
@@ -265,7 +261,7 @@ final class RecipeRunner implements Environment, Session.Listener {
         if (event.type() != EventType.CHILDREN_CHANGED) {
             react(() -> {
                 if (event.path().equals(MemberWatch.PATH)) {
-                    readMembers(true, reply -> {});
+                    ensemble.readMembers(true, reply -> {});
                 }
                 recipes.onEvent(event.type(), event.path(), event.zxid().value());
             });
@@ -293,48 +289,17 @@ final class RecipeRunner implements Environment, Session.Listener {
         accepted = false;
         loginRequired = false;
         // A handshake succeeds without valid credentials; only the first reply shows that the server serves us.
-        readMembers(false, reply -> {
+        ensemble.readMembers(false, reply -> {
             if (!accepted && reply.code() != Reply.CONNECTION_LOSS && reply.code() != Failure.SESSION_EXPIRED.code()) {
                 accepted = true;
                 everAccepted = true;
                 failedSessions = 0;
                 status.onAccepted(current);
-                checkHistory(current);
+                ensemble.checkHistory(current);
                 firstAnswer.complete(null);
             }
         });
         recipes.onConnected(current.id(), current.timeoutMillis(), current.handshakeNanos());
-    }
-
-    private void readMembers(boolean watches, Consumer<Reply> onReply) {
-        send(new Request.Watchable(OpCode.GET_DATA, MemberWatch.PATH, watches), reply -> {
-            onReply.accept(reply);
-            ServerAddress source = session().resolvedServer();
-            if (source != null && reply.body() instanceof Response.Data found && found.data() != null) {
-                String config = new String(found.data(), StandardCharsets.UTF_8);
-                List<ServerAddress> addresses = members.onConfig(config, source);
-                if (addresses != null) {
-                    servers.setMembers(addresses);
-                    log.info(CoordinatorLog.Topic.CONNECTION, "The members have changed to " + addresses);
-                }
-                if (!watches && MemberWatch.isDynamic(config)) {
-                    readMembers(true, again -> {});
-                }
-            }
-        });
-    }
-
-    /// Opening a session is a txn, so within one history each session begins above the zxids of the previous one.
-    private void checkHistory(Session current) {
-        if (current.lastZxid() > 0 && current.lastZxid() < formerZxid) {
-            status.onRecipeFailure(RequestException.of(
-                    Failure.DATA_INCONSISTENCY,
-                    null,
-                    "the ensemble is at zxid " + new Zxid(current.lastZxid()) + ", but had reached "
-                            + new Zxid(formerZxid) + ": it has lost its data, or is another ensemble. Fencing tokens"
-                            + " are lower than before; reset them in the stores that check them"));
-        }
-        formerZxid = 0;
     }
 
     @Override
@@ -423,7 +388,7 @@ final class RecipeRunner implements Environment, Session.Listener {
                     // Otherwise the next connection would restore them.
                     current.watches.remove(WatchKind.ANY, Objects.requireNonNull(request.path()));
                     if (MemberWatch.PATH.equals(request.path())) {
-                        run(() -> schedule(0, () -> readMembers(false, reply -> {})));
+                        run(() -> schedule(0, () -> ensemble.readMembers(false, reply -> {})));
                     }
                 }
                 deliver(response == null ? Reply.failed(code(failure)) : Reply.of(response), onReply);

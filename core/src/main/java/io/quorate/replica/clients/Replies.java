@@ -26,7 +26,6 @@ import io.quorate.replica.state.DiskWatchdog;
 import io.quorate.replica.state.History;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.Outbox;
-import io.quorate.replica.state.ReplicaClock;
 import io.quorate.session.LocalSessions;
 import io.quorate.tree.Applied;
 import io.quorate.tree.Change;
@@ -41,7 +40,6 @@ import org.jspecify.annotations.Nullable;
 final class Replies {
     private final Settings settings;
     private final History history;
-    private final ReplicaClock clock;
     private final Outbox outbox;
     private final DiskWatchdog disk;
     private final Membership membership;
@@ -71,7 +69,6 @@ final class Replies {
         this.memory = memory;
         settings = context.settings();
         history = context.history();
-        clock = context.clock();
         outbox = context.outbox();
         disk = context.disk();
         membership = context.membership();

@@ -40,6 +40,22 @@ public final class LocalFiles {
         return path;
     }
 
+    /// `Files.getFileStore` searches the mount table, and fails in a chroot and in some containers.
+    ///
+    /// @return `Long.MAX_VALUE` if the file system reports no size
+    public static long freeBytes(Path existing) {
+        return existing.toFile().getTotalSpace() == 0
+                ? Long.MAX_VALUE
+                : existing.toFile().getUsableSpace();
+    }
+
+    /// Whether two existing paths are on one file system.
+    public static boolean shareFileSystem(Path one, Path other) throws IOException {
+        return one.getFileSystem().supportedFileAttributeViews().contains("unix")
+                ? Files.getAttribute(one, "unix:dev").equals(Files.getAttribute(other, "unix:dev"))
+                : Files.getFileStore(one).equals(Files.getFileStore(other));
+    }
+
     /// Deletes a directory with its content, if it exists. Links are not followed.
     public static void deleteAll(Path directory) throws IOException {
         if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {

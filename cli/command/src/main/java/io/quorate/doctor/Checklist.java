@@ -8,7 +8,6 @@ import io.quorate.installation.ConfiguredServer;
 import io.quorate.probe.RunningServer;
 import io.quorate.probe.ServerEntry;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -118,8 +117,9 @@ record Checklist(List<ConfiguredServer> files, List<RunningServer> servers) {
         try {
             List<Path> folders = file.folders();
             return folders.size() == 2
-                    && !Files.getFileStore(LocalFiles.nearestExisting(folders.getFirst()))
-                            .equals(Files.getFileStore(LocalFiles.nearestExisting(folders.getLast())));
+                    && !LocalFiles.shareFileSystem(
+                            LocalFiles.nearestExisting(folders.getFirst()),
+                            LocalFiles.nearestExisting(folders.getLast()));
         } catch (IOException ignored) {
             // The check of the directories reports this.
             return false;

@@ -250,7 +250,7 @@ public final class RecoverCommand extends Subcommand {
     private static void checkFreeSpace(ServerConfig config, Survivor survivor) throws IOException {
         Path directory = config.directories().snapshots();
         long needed = survivor.history().tree().approximateSnapshotBytes();
-        long free = Files.getFileStore(directory).getUsableSpace();
+        long free = LocalFiles.freeBytes(directory);
         if (free < needed) {
             throw new CommandException("The new snapshot needs about " + needed + " bytes in " + directory
                     + ", but only " + free + " are free. Free some space, such as with 'quorate cleanup'.");

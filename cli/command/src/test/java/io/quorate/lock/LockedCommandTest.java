@@ -2,6 +2,7 @@ package io.quorate.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.quorate.client.Client;
@@ -283,6 +284,7 @@ final class LockedCommandTest extends AtApacheServer {
     /// The worker ends only after the message that the lock is kept for it.
     @Test
     void theLockIsKeptForAWorkerThatOutlivesTheCommandButNotForADaemon() throws Exception {
+        assumeTrue(new ProcessBuilder("sh", "-c", "command -v perl").start().waitFor() == 0, "there is no Perl");
         Path said = directory.resolve("said");
         Path done = directory.resolve("done");
         Path daemon = directory.resolve("daemon");

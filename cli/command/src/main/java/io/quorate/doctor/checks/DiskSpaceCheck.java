@@ -5,8 +5,6 @@ import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.storage.snapshot.SnapshotSummary;
 import java.io.IOException;
-import java.nio.file.FileStore;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Checks that there is enough space for the next snapshot and log file.
@@ -24,12 +22,10 @@ public final class DiskSpaceCheck {
                 .max()
                 .orElse(0);
         long piece = configured.number("preAllocSize", DEFAULT_PREALLOCATION_KB) << 10;
-        FileStore snapshotStore = Files.getFileStore(snapshots);
-        FileStore logStore = Files.getFileStore(logs);
-        boolean one = snapshotStore.equals(logStore);
-        room(configured, snapshots, snapshotStore, snapshot + (one ? piece : 0), findings);
+        boolean one = LocalFiles.shareFileSystem(snapshots, logs);
+        room(configured, snapshots, snapshot + (one ? piece : 0), findings);
         if (!one) {
-            room(configured, logs, logStore, piece, findings);
+            room(configured, logs, piece, findings);
         } else if (configured.file() != null) {
             findings.note(
                     configured.name(),
@@ -39,9 +35,8 @@ public final class DiskSpaceCheck {
         }
     }
 
-    private static void room(ConfiguredServer configured, Path directory, FileStore store, long need, Findings findings)
-            throws IOException {
-        long free = store.getUsableSpace();
+    private static void room(ConfiguredServer configured, Path directory, long need, Findings findings) {
+        long free = LocalFiles.freeBytes(directory);
         String what = ByteSize.text(free) + " are free on its disk, and the next snapshot and log file need "
                 + ByteSize.text(need) + ".";
         String place =

@@ -14,7 +14,6 @@ import io.quorate.client.RequestException;
 import io.quorate.client.Transaction;
 import io.quorate.client.ZnodeValue;
 import io.quorate.client.Znodes;
-import io.quorate.harness.Eventually;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -204,15 +203,17 @@ final class TransactionsTest extends OnBothServers {
         Election election = connect().election(path);
         assertThat(election.candidates()).isEmpty();
         Lease leader = election.campaign("c");
-        for (String id : List.of("b", "a")) {
-            int before = children(path).size();
-            var _ = connect().election(path).campaignAsync(id);
-            awaitContenders(before + 1);
-        }
+        var second = connect().election(path).campaignAsync("b");
+        awaitContenders(2);
+        var third = connect().election(path).campaignAsync("a");
+        awaitContenders(3);
 
         assertThat(election.candidates()).containsExactly("c", "b", "a");
         leader.close();
-        Eventually.holds("the leader has left", () -> election.candidates().equals(List.of("b", "a")));
+        Lease next = second.join();
+        assertThat(election.candidates()).containsExactly("b", "a");
+        next.close();
+        third.join().close();
     }
 
     @Test

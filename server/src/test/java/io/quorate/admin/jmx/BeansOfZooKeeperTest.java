@@ -30,11 +30,13 @@ import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumZooKeeperServer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs ZooKeeper and then Quorate through a {@link BeanScenario}, and compares all their beans: names, types, values,
 /// and what can be set. The differences must be exactly those that `docs/monitoring.md` lists.
+@Tag("long")
 final class BeansOfZooKeeperTest {
     /// These depend on the time or on the machine. A measurement is -1 until there is one.
     private static final Set<String> TIMES = Set.of(

@@ -135,6 +135,8 @@ class ApacheFilesTest {
 
     @Test
     void weRestoreTheSameStateFromApachesPaddedLog() throws Exception {
+        // The size is static, and other tests run ZooKeeper in this JVM.
+        FileTxnLog.setPreallocSize(64 << 20);
         writeWithApache(history);
         assertThat(Files.size(logDirectory().toPath().resolve("log.100000001"))).isGreaterThan(1 << 20);
         assertWeRestore(history);

@@ -125,6 +125,10 @@ record Abstentions(
 
     /// A server that has its leader's history ignores its mark, because it lacks nothing.
     private void abstainIfOlderCopy(ServerId from, @Nullable Progress theirs) {
+        if (membership.isReconfigurable() && right.hasIndispensablePeer()) {
+            // A proof counts only once. The member list may be from the copy too, and a newer one may follow.
+            return;
+        }
         Progress.Mark known = theirs == null || announcer.isBroadcasting() ? Progress.Mark.NONE : theirs.markOf(self);
         if (marks.takeProofOfRollback(known) && history.currentEpoch() > 0 && right.mayLoseWrites()) {
             right.abstain(

@@ -96,10 +96,15 @@ final class VotingRight {
     /// `initialize` does not make up for lost data: `zkServer-initialize.sh` is also run on the new disk of a
     /// member.
     boolean mayLoseWrites() {
-        Configurations configurations = membership.configurations();
         return (state.equals(new Voting(false)) || (isInitialized && history.currentEpoch() == 0))
-                && configurations.voterIds().stream()
-                        .noneMatch(voter -> !voter.equals(self) && configurations.isIndispensable(voter));
+                && !hasIndispensablePeer();
+    }
+
+    /// Whether another voter is in every quorum, and so has every committed txn.
+    boolean hasIndispensablePeer() {
+        Configurations configurations = membership.configurations();
+        return configurations.voterIds().stream()
+                .anyMatch(voter -> !voter.equals(self) && configurations.isIndispensable(voter));
     }
 
     void abstain(Transition transition, Rejoin reason, String cause) {

@@ -53,6 +53,19 @@ final class OlderCopyScenarioTest {
         scenario.assertConvergesWith("/acknowledged");
     }
 
+    /// With the copy's member list, server 2 is in every quorum, so that server 1 could not have lost a write.
+    @Test
+    void aCopyFromATimeWithTwoVotersDoesNotVoteAmongThree() {
+        Scenario scenario = withCopy(0);
+        assertThat(scenario.client(2).reconfigureAsync("3").await().error()).isEqualTo(ErrorCode.OK);
+        scenario.pass(2);
+        scenario.faults().data().copy(1);
+        assertThat(scenario.client(2).reconfigureAsync(null, 3).await().error()).isEqualTo(ErrorCode.OK);
+        scenario.pass(2);
+
+        assertElectsNoLeaderWith(scenario, 2, true);
+    }
+
     @ParameterizedTest
     @CsvSource({"false, false", "false, true", "true, true"})
     void aCopyDoesNotVoteAfterARecovery(boolean isCopiedAfterIt, boolean withConfigFiles) {
@@ -81,11 +94,11 @@ final class OlderCopyScenarioTest {
 
     /// The witness knows a later state of server 1, but lacks a write that only servers 1 and 3 had.
     private static void rollBackBehind(Scenario scenario, int witness, boolean withConfigFiles) {
-        ScriptedClient client = scenario.client(3);
-        client.create("/witnessed");
+        scenario.client(3).create("/witnessed");
         scenario.pass(6);
         scenario.faults().kill(witness);
-        client.create("/acknowledged");
+        scenario.pass(2);
+        scenario.client(3).create("/acknowledged");
         for (int server : scenario.others(witness)) {
             scenario.faults().kill(server);
         }

@@ -50,8 +50,8 @@ public final class BenchmarkMain implements Callable<Integer> {
 
     @Option(
             names = "--all",
-            description = "Runs all workloads, which takes about an hour. Without --all and --only, the default run"
-                    + " measures the figures of docs/performance.md in about 55 minutes.")
+            description = "Runs all workloads, which takes hours. Without --all and --only, the default run"
+                    + " measures the figures of docs/performance.md in over an hour.")
     private boolean all;
 
     @Option(names = "--list", description = "Lists the workloads and exits.")

@@ -58,15 +58,21 @@ final class Overview {
             new Line("5 writes per second", "quiet-5-writes", Quantity.QUIET_CPU),
             new Line("no writes", "quiet-no-writes", Quantity.QUIET_CPU));
 
+    private static final List<Line> LOCKS = List.of(
+            new Line("100 contenders, Curator on both", "recipe-lock-curator", OPERATIONS),
+            new Line("100 contenders", "recipe-lock", OPERATIONS),
+            new Line("1,000 contenders, Curator on both", "recipe-lock-1000-curator", OPERATIONS),
+            new Line("1,000 contenders", "recipe-lock-1000", OPERATIONS));
+
     private static final List<Line> RECIPES = List.of(
-            new Line("lock: handovers per second", "recipe-lock", OPERATIONS),
             new Line("200 threads in 4 processes: handovers per second", "recipe-threads", OPERATIONS),
             new Line("the same, Curator behind a local lock", "recipe-threads-gated", OPERATIONS),
             new Line("one lock per key: locks per second", "recipe-keys", OPERATIONS),
             new Line("one lock per key: most znodes", "recipe-keys", Quantity.PEAK_ZNODES),
             new Line("Curator on Quorate, one lock per key: locks per second", "recipe-keys-curator", OPERATIONS),
             new Line("Curator on Quorate, one lock per key: most znodes", "recipe-keys-curator", Quantity.PEAK_ZNODES),
-            new Line("registry: until all views are right, ms", "recipe-registry-small", TIME));
+            new Line("registry: until all views are right, ms", "recipe-registry-small", TIME),
+            new Line("the same, Curator on both", "recipe-registry-curator", TIME));
 
     private static final List<Line> MEMORY = List.of(
             new Line("just started", "memory-empty", RESIDENT),
@@ -140,6 +146,16 @@ final class Overview {
 
     String sections() {
         return section(
+                        "Lock and registry",
+                        """
+                        Our recipes on Quorate, and Curator on ZooKeeper; three servers. Contenders pass one lock on. In a registry of
+                        1,000 instances with 50 consumers, a tenth of the instances restart at once.
+                        See [the method](benchmark.md#lock-and-registry).
+                        """,
+                        table("handovers per second", LOCKS),
+                        table("CPU time of the servers per handover, µs", with(SERVER_CPU, LOCKS)),
+                        table("", RECIPES))
+                + section(
                         "Throughput and CPU time",
                         """
                         30 clients with 10 requests in flight each, and values of 100 bytes; with 10 KB, 10 clients. They are spread over the
@@ -158,12 +174,8 @@ final class Overview {
                         """, table("CPU time of all servers, ms per second", QUIET))
                 + CoresTable.of(summary, origin)
                 + FailoverTable.of(summary, origin)
+                + ScaleTable.of(summary, origin)
                 + NoisyClientTable.of(summary, origin)
-                + section("Lock and registry", """
-                        Our recipes on Quorate, and Curator on ZooKeeper; three servers. 100 contenders pass one lock on. In a registry of
-                        1,000 instances with 50 consumers, a tenth of the instances restart at once.
-                        See [the method](benchmark.md#lock-and-registry).
-                        """, table("", RECIPES))
                 + section("Memory", """
                         Resident memory (RSS) of each server, with the heap that its start script sets, after the same work since its start.
                         """, table("MB", MEMORY))

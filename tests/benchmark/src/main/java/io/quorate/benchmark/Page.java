@@ -50,7 +50,7 @@ final class Page {
                 ## Conditions, and how to repeat it
                 %s
                 In a checkout, `./quorate bench` writes this page and `performance-all.md` (`tests/benchmark/results.md`)
-                in about 55 minutes. Compare figures only within a run. [What is measured, and how](benchmark.md).
+                in over an hour. Compare figures only within a run. [What is measured, and how](benchmark.md).
                 """.formatted(
                         overview.headline(),
                         pictured ? "\n![Operations per second](pictures/" + PICTURE + ")\n" : "",

@@ -18,6 +18,11 @@ final class Run {
     /// The floor is a few loops, which the JVM compiles at once.
     private static final int MAX_FLOOR_WARM_UP_SECONDS = 2;
 
+    private static final List<Quantity> MAIN_QUANTITIES =
+            List.of(Quantity.OPERATIONS, Quantity.TIME, Quantity.QUIET_CPU);
+    private static final double MAX_DISAGREEMENT = 0.05;
+    private static final int MAX_ROUNDS_FACTOR = 3;
+
     private final List<Deployment> deployments;
     private final PrintStream progress;
     private final List<Sample> samples = new ArrayList<>();
@@ -46,7 +51,8 @@ final class Run {
         var measured = new ArrayList<Sample>();
         var failed = new ArrayList<String>();
         List<Deployment> turns = participants(workload);
-        for (int round = 0; round <= step.rounds(); round++) {
+        int round = 0;
+        for (; round <= step.rounds() || needsAnotherRound(step, round, measured); round++) {
             for (Deployment deployment : List.copyOf(turns)) {
                 if (turns.contains(deployment) && !runRound(deployment, step, round, measured)) {
                     failed.add(deployment.candidate().name());
@@ -69,10 +75,28 @@ final class Run {
                 .distinct()
                 .toList();
         long elapsed = Math.round((System.nanoTime() - begin) / 1e9);
-        reports.add(new StepReport(
-                step.name(), step.rounds(), step.seconds(), step.warmUpSeconds(), elapsed, failed, wrong));
+        reports.add(
+                new StepReport(step.name(), round - 1, step.seconds(), step.warmUpSeconds(), elapsed, failed, wrong));
         long total = reports.stream().mapToLong(StepReport::elapsedSeconds).sum();
         progress.printf("  took %d s; %d min %d s so far%n", elapsed, total / 60, total % 60);
+    }
+
+    /// A reader who divides the two figures of a row must get about the row's ratio.
+    private boolean needsAnotherRound(Step step, int round, List<Sample> measured) {
+        if (measured.isEmpty()
+                || round
+                        > Math.min(
+                                MAX_ROUNDS_FACTOR * step.rounds(),
+                                step.workload().maxRounds())) {
+            return false;
+        }
+        var summary = new Summary(
+                deployments.stream().map(each -> each.candidate().name()).toList(), measured);
+        return summary.rows(step.name()).stream()
+                .filter(row -> MAIN_QUANTITIES.contains(row.quantity()))
+                .anyMatch(row -> summary.others().stream()
+                        .limit(1)
+                        .anyMatch(other -> row.disagreement(summary.first(), other) > MAX_DISAGREEMENT));
     }
 
     private List<Deployment> participants(Workload workload) {
@@ -96,6 +120,8 @@ final class Run {
                 int seconds = Math.min(step.warmUpSeconds(), isFloor ? MAX_FLOOR_WARM_UP_SECONDS : Integer.MAX_VALUE);
                 step.workload().warmUp(deployment, Duration.ofSeconds(seconds));
             } else {
+                step.workload().warmUpForRound(deployment);
+                deployment.awaitIdle();
                 Outcome outcome = step.workload().measure(deployment, Duration.ofSeconds(step.seconds()));
                 measured.add(new Sample(deployment.candidate().name(), step.name(), round, outcome));
                 printProgress(deployment, round, outcome);

@@ -17,6 +17,7 @@ import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.ensemble.Fault;
 import io.quorate.benchmark.recipes.Library;
 import io.quorate.benchmark.workload.ClientLayout;
+import io.quorate.benchmark.workload.Dimension;
 import io.quorate.benchmark.workload.FirstSeconds;
 import io.quorate.benchmark.workload.FixedRateLoad;
 import io.quorate.benchmark.workload.KeyLocks;
@@ -26,7 +27,9 @@ import io.quorate.benchmark.workload.NoisyClient;
 import io.quorate.benchmark.workload.NoisyClient.Noise;
 import io.quorate.benchmark.workload.QuietEnsemble;
 import io.quorate.benchmark.workload.Recipe;
+import io.quorate.benchmark.workload.Recipe.Kind;
 import io.quorate.benchmark.workload.Restart;
+import io.quorate.benchmark.workload.Scale;
 import io.quorate.benchmark.workload.Sessions;
 import io.quorate.benchmark.workload.Snapshots;
 import io.quorate.benchmark.workload.Start;
@@ -40,7 +43,7 @@ final class Steps {
     private static final EnsembleSpec STANDALONE_8_CORES = STANDALONE.withProcessors(8);
     private static final EnsembleSpec ENSEMBLE_8_CORES = ENSEMBLE.withProcessors(8);
 
-    /// `quorate bench` without options: the figures of `performance.md`, in about 55 minutes on two processors.
+    /// `quorate bench` without options: the figures of `performance.md`, in over an hour on two processors.
     ///
     /// New servers are warmed up four times as long as a step says. A step has a short warm-up only if
     /// those before have run the same requests, or if it does not depend on the speed of the code. Writes
@@ -83,8 +86,12 @@ final class Steps {
             new Step("failover-killed", 3, 1, 4, new LeaderFault(Fault.KILLED)),
             new Step("failover-frozen", 3, 1, 4, new LeaderFault(Fault.FROZEN)),
             // New servers and clients for each step.
-            new Step("recipe-lock", 3, 2, 8, Recipe.LOCK),
-            new Step("recipe-registry-small", 3, 2, 3, Recipe.REGISTRY),
+            new Step("recipe-lock-curator", 5, 3, 4, new Recipe(Kind.LOCK_OF_100, Library.CURATOR)),
+            new Step("recipe-lock", 5, 3, 4, new Recipe(Kind.LOCK_OF_100, Library.QUORATE)),
+            new Step("recipe-lock-1000-curator", 3, 3, 4, new Recipe(Kind.LOCK_OF_1000, Library.CURATOR)),
+            new Step("recipe-lock-1000", 3, 3, 4, new Recipe(Kind.LOCK_OF_1000, Library.QUORATE)),
+            new Step("recipe-registry-curator", 3, 2, 3, new Recipe(Kind.REGISTRY, Library.CURATOR)),
+            new Step("recipe-registry-small", 3, 2, 3, new Recipe(Kind.REGISTRY, Library.QUORATE)),
             // After the restarts, the server needs a whole warm-up.
             new Step("restart", 3, 1, 1, new Restart(LARGE_TREE)),
             new Step("set-30x10-of-1000000", 3, 2, 16, load(SET, 30, 10, LARGE_TREE, LEADER)),
@@ -101,8 +108,8 @@ final class Steps {
             new Step("create-50x20", load(CREATE, 50, 20, STANDALONE, LEADER)),
             new Step("sessions-20", new Sessions(20)),
             new Step("ensemble-set-30x20-spread", load(SET, 30, 20, ENSEMBLE, SPREAD)),
-            new Step("recipe-threads", Recipe.THREADS),
-            new Step("recipe-threads-gated", Recipe.THREADS_GATED),
+            new Step("recipe-threads", new Recipe(Kind.THREADS, Library.QUORATE)),
+            new Step("recipe-threads-gated", new Recipe(Kind.THREADS_GATED, Library.QUORATE)),
             new Step("recipe-keys", new KeyLocks(Library.QUORATE)),
             new Step("recipe-keys-curator", new KeyLocks(Library.CURATOR)),
             new Step("noisy-three-none", new NoisyClient(Noise.NONE, EnsembleSpec.ENSEMBLE)),
@@ -115,7 +122,20 @@ final class Steps {
             new Step("noisy-one-pipeline", new NoisyClient(Noise.PIPELINE, EnsembleSpec.STANDALONE)),
             new Step("noisy-three-sessions", new NoisyClient(Noise.SESSIONS, EnsembleSpec.ENSEMBLE)),
             new Step("noisy-one-sessions", new NoisyClient(Noise.SESSIONS, EnsembleSpec.STANDALONE)),
-            new Step("heap-znode", Memory.HEAP_PER_ZNODE));
+            new Step("heap-znode", Memory.HEAP_PER_ZNODE),
+            // The smaller size shows how each figure grows.
+            new Step("scale-znodes-1m", new Scale(Dimension.ZNODES, 1_000_000)),
+            new Step("scale-znodes-10m", new Scale(Dimension.ZNODES, 10_000_000)),
+            new Step("scale-children-100k", new Scale(Dimension.CHILDREN, 100_000)),
+            new Step("scale-children-1m", new Scale(Dimension.CHILDREN, 1_000_000)),
+            new Step("scale-sessions-5k", new Scale(Dimension.SESSIONS, 5000)),
+            new Step("scale-sessions-50k", new Scale(Dimension.SESSIONS, 50_000)),
+            new Step("scale-watches-500k", new Scale(Dimension.WATCHES, 500_000)),
+            new Step("scale-watches-5m", new Scale(Dimension.WATCHES, 5_000_000)),
+            new Step("scale-acls-10k", new Scale(Dimension.ACLS, 10_000)),
+            new Step("scale-acls-100k", new Scale(Dimension.ACLS, 100_000)),
+            new Step("scale-voters-3", new Scale(Dimension.VOTERS, 3)),
+            new Step("scale-voters-7", new Scale(Dimension.VOTERS, 7)));
 
     static final List<Step> ALL =
             Stream.concat(DEFAULT_RUN.stream(), FURTHER.stream()).toList();

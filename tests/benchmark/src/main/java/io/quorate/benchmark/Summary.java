@@ -40,6 +40,14 @@ record Summary(List<String> candidates, List<Sample> samples) {
                     .toList());
         }
 
+        /// The relative difference between the ratio of the medians and the median of the ratios; NaN without figures.
+        double disagreement(String server, String other) {
+            return Math.abs(value(server).median()
+                            / value(other).median()
+                            / ratio(server, other).median()
+                    - 1);
+        }
+
         /// Empty if the server did not run the workload.
         String medianText(String server) {
             return rounds.containsKey(server) ? number(value(server).median(), quantity) : "";

@@ -200,7 +200,7 @@ final class PageTest {
         assertThat(page(directory, samples))
                 .content()
                 .contains(
-                        "| lock: handovers per second | 400 | 100 | 4.00 (4.00 to 4.00) |",
+                        "| 100 contenders | 400 | 100 | 4.00 (4.00 to 4.00) |",
                         "| registry: until all views are right, ms | 20.0 | 40.0 | 0.500 (0.500 to 0.500) |");
     }
 

@@ -15,6 +15,8 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -62,15 +64,61 @@ final class RunTest {
         }
     }
 
+    /// Starts no server. Each server has its list of throughputs, which repeats.
+    private record Scripted(Map<String, List<Double>> throughputs, List<String> calls) implements Workload {
+        @Override
+        public String description() {
+            return "scripted";
+        }
+
+        @Override
+        public void warmUp(Deployment deployment, Duration duration) {}
+
+        @Override
+        public void warmUpForRound(Deployment deployment) {
+            calls.add("warm " + deployment.candidate().name());
+        }
+
+        @Override
+        public Outcome measure(Deployment deployment, Duration duration) {
+            String server = deployment.candidate().name();
+            List<Double> own = throughputs.getOrDefault(server, List.of());
+            double throughput = own.get(Collections.frequency(calls, server) % own.size());
+            calls.add(server);
+            return new Outcome(Map.of(Quantity.OPERATIONS, throughput), Map.of());
+        }
+    }
+
+    private static Run newRun(Path directory, ServerProcesses processes) {
+        return new Run(
+                SERVERS.stream()
+                        .map(name ->
+                                new Deployment(new ServerUnderTest.Quorate(name, directory, List.of()), processes, 1))
+                        .toList(),
+                new PrintStream(OutputStream.nullOutputStream()));
+    }
+
+    @Test
+    void roundsAreAddedUntilTheRatiosAgreeAndEachHasItsWarmUp(@TempDir Path directory) throws Exception {
+        try (var processes = new ServerProcesses(directory.resolve("data"), 20_000, 20_100)) {
+            Run run = newRun(directory, processes);
+            var calls = new ArrayList<String>();
+            List<Double> other = List.of(10.0, 20.0, 15.0, 15.0, 15.0, 15.0, 15.0, 15.0, 15.0);
+            List<Double> ours = List.of(20.0, 40.0, 15.0, 30.0, 30.0, 30.0, 30.0, 30.0, 30.0);
+
+            run.measure(new Step("set-1", 3, 0, 0, new Scripted(Map.of("Quorate", other, "other", other), calls)));
+            run.measure(new Step(
+                    "get-1", 3, 0, 0, new Scripted(Map.of("Quorate", ours, "other", other), new ArrayList<>())));
+
+            assertThat(calls).startsWith("warm other", "other", "warm Quorate", "Quorate", "warm Quorate", "Quorate");
+            assertThat(run.reports()).extracting(StepReport::rounds).containsExactly(3, 5);
+        }
+    }
+
     @Test
     void aRunGoesOnAfterFailuresAndItsPageNamesThem(@TempDir Path directory) throws Exception {
         try (var processes = new ServerProcesses(directory.resolve("data"), 20_000, 20_100)) {
-            var run = new Run(
-                    SERVERS.stream()
-                            .map(name -> new Deployment(
-                                    new ServerUnderTest.Quorate(name, directory, List.of()), processes, 1))
-                            .toList(),
-                    new PrintStream(OutputStream.nullOutputStream()));
+            Run run = newRun(directory, processes);
             run.measure(new Step("set-1", 3, 0, 0, new Troubled("Quorate", Trouble.CONNECTION_LOST)));
             run.measure(new Step("get-1", 3, 0, 0, new Troubled("other", Trouble.BUG)));
             run.measure(new Step("start", 3, 0, 0, new Troubled("other", Trouble.WRONG_REPLY)));

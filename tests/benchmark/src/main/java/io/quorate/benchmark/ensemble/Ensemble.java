@@ -2,8 +2,12 @@ package io.quorate.benchmark.ensemble;
 
 import io.quorate.benchmark.load.Endpoint;
 import io.quorate.harness.Eventually;
+import io.quorate.harness.FourLetterWord;
 import io.quorate.harness.Srvr;
+import io.quorate.model.Zxid;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -133,6 +137,31 @@ public final class Ensemble {
         roles();
     }
 
+    /// Kills a server and removes its data, until {@link #repair}.
+    public void wipe(Endpoint victim) throws IOException {
+        Server server = at(victim);
+        server.kill();
+        server.awaitExit(serverProcesses);
+        Path data = server.files.directory().resolve(EnsembleLayout.DATA);
+        serverProcesses.discard(data);
+        Files.writeString(Files.createDirectory(data).resolve("myid"), server.files.id() + "\n");
+    }
+
+    /// See {@link Chores#run}.
+    public void doChores(Endpoint server, String path) throws IOException {
+        Chores.run(candidate, at(server), spec.heapMegabytes(), path);
+    }
+
+    /// The epoch of a write. Waits until all servers serve.
+    public long epoch() throws IOException {
+        Endpoint leader = leader();
+        // Opening a session is a write.
+        boolean _ = leader.serves(Math.toIntExact(SERVING_TIMEOUT.toMillis()));
+        String zxid = FourLetterWord.field(FourLetterWord.ask(at(leader).clientPort, "srvr"), "Zxid")
+                .orElseThrow(() -> new IOException("the leader no longer serves"));
+        return new Zxid(Long.decode(zxid)).epoch();
+    }
+
     private Server at(Endpoint endpoint) {
         return servers.get(addresses().indexOf(endpoint));
     }
@@ -234,9 +263,9 @@ public final class Ensemble {
         return SystemCounters.cpuTimeOfChildren(servers.getFirst().process()).toNanos();
     }
 
-    /// The live heap of a standalone server, after a full collection.
-    public long liveBytes() throws IOException {
-        return servers.getFirst().jvmMonitor().liveBytes();
+    /// The live heap of a server, after a full collection.
+    public long liveBytes(Endpoint server) throws IOException {
+        return at(server).jvmMonitor().liveBytes();
     }
 
     public long residentBytes() throws IOException {

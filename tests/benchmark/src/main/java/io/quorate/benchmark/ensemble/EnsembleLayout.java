@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The ports, configuration files and network of a new ensemble.
 final class EnsembleLayout {
+    /// The name of a server's `dataDir`.
+    static final String DATA = "data";
+
     private static final String HOST = "127.0.0.1";
 
     /// All other settings keep each server's defaults, in particular those for flushes and snapshots.
@@ -63,7 +66,7 @@ final class EnsembleLayout {
             String line = wan == null
                     ? ServerFiles.serverLine(id, HOST, newPort(), newPort())
                     : ServerFiles.serverLine(id, EmulatedWan.host(id), shared.getFirst(), shared.getLast());
-            lines.add(line + (id > EnsembleSpec.MAX_VOTERS ? ":observer" : ""));
+            lines.add(line + (id > spec.voters() ? ":observer" : ""));
         }
         for (int id = 1; id <= spec.servers(); id++) {
             configure(files(id), lines);
@@ -91,11 +94,11 @@ final class EnsembleLayout {
                     "--listen-peer-urls=" + peers.get(id - 1),
                     "--initial-advertise-peer-urls=" + peers.get(id - 1),
                     "--initial-cluster=" + cluster);
-            add(files(id), clientPort, Endpoint.plain(local(clientPort)), options);
+            add(files(id), clientPort, clientPort, Endpoint.plain(local(clientPort)), options);
         }
     }
 
-    private static String url(int port) {
+    static String url(int port) {
         return "http://" + HOST + ":" + port;
     }
 
@@ -104,7 +107,8 @@ final class EnsembleLayout {
         int clientPort = newPort();
         lines.add("clientPort=" + clientPort);
         // Otherwise all servers of Quorate would compete for port 8080.
-        lines.add("admin.serverPort=" + newPort());
+        int httpPort = newPort();
+        lines.add("admin.serverPort=" + httpPort);
         Endpoint clients = Endpoint.plain(local(clientPort));
         for (String setting : candidate.settings()) {
             if (setting.equals("secureClientPort")) {
@@ -121,7 +125,7 @@ final class EnsembleLayout {
                 lines.add(setting.contains("=") ? setting : setting + "=" + newPort());
             }
         }
-        files.write(files.directory().resolve("data"), lines);
+        files.write(files.directory().resolve(DATA), lines);
         var options = new ArrayList<>(jvmOptions);
         if (wan != null) {
             wan.writeHosts(files);
@@ -130,12 +134,13 @@ final class EnsembleLayout {
         if (spec.processors() > 0) {
             options.add("-XX:ActiveProcessorCount=" + spec.processors());
         }
-        add(files, clientPort, clients, options);
+        add(files, clientPort, httpPort, clients, options);
     }
 
-    private void add(ServerFiles files, int clientPort, Endpoint clients, List<String> options) throws IOException {
+    private void add(ServerFiles files, int clientPort, int httpPort, Endpoint clients, List<String> options)
+            throws IOException {
         Command command = candidate.server(files, spec.heapMegabytes(), options);
-        servers.add(new Server(files, clientPort, clients, command));
+        servers.add(new Server(files, clientPort, httpPort, clients, command));
     }
 
     static InetSocketAddress local(int port) {

@@ -2,14 +2,12 @@ package io.quorate.benchmark.ensemble;
 
 /// The servers that a workload needs.
 ///
-/// @param servers 1 for a standalone server; those beyond {@link #MAX_VOTERS} are observers
+/// @param servers 1 for a standalone server; see {@link #voters}
 /// @param heapMegabytes the maximum heap of each server
 /// @param znodes the number of znodes to create before the workload
 /// @param roundTripMillis between any two servers; 0 if they connect directly
 /// @param processors the number of processors that the JVMs are told to have; 0: those of the machine
 public record EnsembleSpec(int servers, int heapMegabytes, int znodes, int roundTripMillis, int processors) {
-    static final int MAX_VOTERS = 3;
-
     /// The default of Quorate's and ZooKeeper's start scripts.
     private static final int DEFAULT_HEAP_MEGABYTES = 1000;
 
@@ -26,6 +24,20 @@ public record EnsembleSpec(int servers, int heapMegabytes, int znodes, int round
         return roundTripMillis > 0;
     }
 
+    /// Of servers that are far apart, those beyond the third are observers.
+    int voters() {
+        return isFarApart() ? Math.min(servers, 3) : servers;
+    }
+
+    public EnsembleSpec withServers(int count) {
+        return new EnsembleSpec(count, heapMegabytes, znodes, roundTripMillis, processors);
+    }
+
+    public EnsembleSpec withHeapOfAtLeast(long bytes) {
+        int megabytes = Math.max(heapMegabytes, Math.toIntExact(bytes / 1_000_000));
+        return new EnsembleSpec(servers, megabytes, znodes, roundTripMillis, processors);
+    }
+
     /// A copy with this many znodes and the same heap.
     public EnsembleSpec withZnodes(int count) {
         return new EnsembleSpec(servers, heapMegabytes, count, roundTripMillis, processors);
@@ -38,7 +50,7 @@ public record EnsembleSpec(int servers, int heapMegabytes, int znodes, int round
     @Override
     public String toString() {
         return (servers == 1 ? "one server" : servers + " servers")
-                + (servers > MAX_VOTERS ? ", " + (servers - MAX_VOTERS) + " of them observers" : "")
+                + (servers > voters() ? ", " + (servers - voters()) + " of them observers" : "")
                 + (isFarApart() ? " with round trips of " + roundTripMillis + " ms" : "")
                 + (processors == 0 ? "" : " with the threads for " + processors + " processors")
                 + (znodes == 0 ? "" : String.format(", %,d znodes", znodes));

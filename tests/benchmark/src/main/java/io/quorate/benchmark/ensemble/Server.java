@@ -16,6 +16,8 @@ final class Server {
     /// The port without TLS, for `srvr`.
     final int clientPort;
 
+    final int httpPort;
+
     /// Where the benchmark's clients connect.
     final Endpoint clients;
 
@@ -24,9 +26,10 @@ final class Server {
     private @Nullable JvmMonitor jvmMonitor;
     private boolean killed;
 
-    Server(ServerFiles files, int clientPort, Endpoint clients, Command command) {
+    Server(ServerFiles files, int clientPort, int httpPort, Endpoint clients, Command command) {
         this.files = files;
         this.clientPort = clientPort;
+        this.httpPort = httpPort;
         this.clients = clients;
         this.command = command;
     }

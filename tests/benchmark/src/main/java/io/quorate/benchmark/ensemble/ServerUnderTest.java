@@ -28,6 +28,10 @@ public sealed interface ServerUnderTest {
         return List.of();
     }
 
+    default boolean hasTlsClients() {
+        return settings().contains("secureClientPort");
+    }
+
     /// The command that starts a server. It must run in the server's directory.
     ///
     /// @param options additional options without blanks, for the JVM or for etcd

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /// A tree with a thousand znodes below each parent: `/large/000017/000017432`. All have the same 100 bytes of data,
 /// and a path of 23 characters.
 public final class LargeTree {
-    private static final String ROOT = "/large";
+    public static final String ROOT = "/large";
     private static final int CHILDREN = 1000;
     private static final int PARENT_DIGITS = 6;
     private static final int DIGITS = 9;
@@ -28,12 +28,18 @@ public final class LargeTree {
     private LargeTree() {}
 
     /// The path of the znode with this number, from 0.
-    private static String path(int number) {
-        return parent(number) + String.format("/%0" + DIGITS + "d", number);
+    static String path(int number) {
+        return parent(number) + "/" + padded(number, DIGITS);
     }
 
     private static String parent(int number) {
-        return ROOT + String.format("/%0" + PARENT_DIGITS + "d", number / CHILDREN);
+        return ROOT + "/" + padded(number / CHILDREN, PARENT_DIGITS);
+    }
+
+    /// `String.format` would take seconds for the millions of paths that a {@link Crowd} watches.
+    private static String padded(int number, int digits) {
+        String text = Integer.toString(number);
+        return "0".repeat(digits - text.length()) + text;
     }
 
     /// Creates the tree.

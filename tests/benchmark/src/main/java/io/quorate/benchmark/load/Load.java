@@ -22,7 +22,7 @@ public final class Load implements AutoCloseable {
     private static final int BUFFER_BYTES = 1024 * 1024;
 
     /// Below ZooKeeper's accept backlog of 50. A connection beyond the backlog is retried only after a second.
-    private static final int CONNECTS_AT_ONCE = 32;
+    static final int CONNECTS_AT_ONCE = 32;
 
     private static final int SELECT_TIMEOUT_MILLIS = 100;
     private static final long POLL_NANOS = 100_000;

@@ -3,6 +3,7 @@ package io.quorate.benchmark.recipes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.quorate.benchmark.load.Crowd;
 import io.quorate.benchmark.load.Endpoint;
 import io.quorate.benchmark.load.QuietClient;
 import java.io.BufferedReader;
@@ -15,9 +16,10 @@ import java.util.List;
 /// The process of a {@link Scenario}, which a {@link ScenarioProcess} controls.
 ///
 /// The arguments are a {@link Library}, the servers with commas between them, and `lock SESSIONS THREADS ADMITTED
-/// PROCESSES FILE`, `keys SESSIONS THREADS`, `registry INSTANCES CONSUMERS`, or `quiet` for a {@link QuietClient},
-/// which
-/// uses no library. Each line of input is a duration in milliseconds, and is answered by a line with the result.
+/// PROCESSES FILE`, `keys SESSIONS THREADS`, or `registry INSTANCES CONSUMERS`. Two scenarios use no library:
+/// `quiet` for a {@link QuietClient}, and `crowd SESSIONS WATCHES_EACH ZNODES` for a {@link Crowd}.
+///
+/// Each line of input is a duration in milliseconds, and is answered by a line with the result.
 public final class ScenarioMain {
     /// Distinguishes replies from the output of the JVM's own options.
     static final String REPLY = "reply ";
@@ -43,11 +45,11 @@ public final class ScenarioMain {
 
     private static Scenario scenario(List<String> arguments) throws Exception {
         List<String> servers = List.of(arguments.get(1).split(",", -1));
+        List<Endpoint> endpoints = servers.stream()
+                .map(server -> server.split(":", -1))
+                .map(parts -> Endpoint.plain(new InetSocketAddress(parts[0], Integer.parseInt(parts[1]))))
+                .toList();
         if (arguments.get(2).equals("quiet")) {
-            List<Endpoint> endpoints = servers.stream()
-                    .map(server -> server.split(":", -1))
-                    .map(parts -> Endpoint.plain(new InetSocketAddress(parts[0], Integer.parseInt(parts[1]))))
-                    .toList();
             return duration -> QuietClient.run(endpoints, duration);
         }
         RecipeClient.Connector connector = Library.valueOf(arguments.getFirst()).connector(servers);
@@ -61,6 +63,11 @@ public final class ScenarioMain {
                         Integer.parseInt(arguments.get(5)),
                         Integer.parseInt(arguments.get(6)),
                         Path.of(arguments.get(7)));
+            case "crowd" -> {
+                var crowd = new Crowd(endpoints, size, users, Integer.parseInt(arguments.get(5)));
+                Crowd.Result _ = crowd.awaitConnected();
+                yield _ -> crowd.awaitConnected();
+            }
             case "keys" -> new LockPerKey(connector.connectMany(size), users);
             default -> new RegistryRestart(connector, servers.getFirst(), size, users);
         };

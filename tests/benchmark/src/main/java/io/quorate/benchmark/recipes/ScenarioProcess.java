@@ -49,8 +49,8 @@ public final class ScenarioProcess implements AutoCloseable {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(OPTIONS);
-        // A registry's heap holds the views of all consumers. For a lock, up to eight processes run at once.
-        String heap = scenario.getFirst().equals("lock") ? "256m" : "2g";
+        // A registry's heap holds the views of all consumers. Locks and crowds have several processes.
+        String heap = List.of("lock", "crowd").contains(scenario.getFirst()) ? "256m" : "2g";
         command.addAll(List.of("-Xms" + heap, "-Xmx" + heap));
         Stream.of(System.getenv().getOrDefault("CLIENT_JVMFLAGS", "").split("\\s+", -1))
                 .filter(flag -> !flag.isEmpty())

@@ -81,14 +81,19 @@ public final class Deployment {
     /// Replaces the running servers with new ones, and starts clients that stay connected until {@link #discard}.
     void startClients(EnsembleSpec wanted, Library library, List<String> scenario, int count) throws IOException {
         discard();
-        List<String> addresses = servers(wanted).followersFirst().stream()
+        while (clients.size() < count) {
+            addClients(servers(wanted), library, scenario);
+        }
+    }
+
+    /// Starts one more process of clients. Each process begins with another server.
+    void addClients(Ensemble servers, Library library, List<String> scenario) throws IOException {
+        List<String> addresses = servers.followersFirst().stream()
                 .map(server -> server.address().getHostString() + ":"
                         + server.address().getPort())
                 .collect(Collectors.toCollection(ArrayList::new));
-        while (clients.size() < count) {
-            clients.add(ScenarioProcess.start(library, addresses, scenario, processes.newPath("clients")));
-            Collections.rotate(addresses, -1);
-        }
+        Collections.rotate(addresses, -clients.size());
+        clients.add(ScenarioProcess.start(library, addresses, scenario, processes.newPath("clients")));
     }
 
     List<ScenarioProcess> clients() {

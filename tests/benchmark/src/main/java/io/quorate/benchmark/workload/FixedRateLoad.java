@@ -34,6 +34,11 @@ public final class FixedRateLoad implements Workload {
     }
 
     @Override
+    public void warmUpForRound(Deployment deployment) throws IOException {
+        steady.warmUpForRound(deployment);
+    }
+
+    @Override
     public Outcome measure(Deployment deployment, Duration duration) throws IOException {
         ClientLayout unlimited = steady.layout().with(steady.layout().clients(), MAX_IN_FLIGHT);
         return new SteadyLoad(steady.traffic(), unlimited).measure(deployment, duration, slowest / 2);

@@ -30,7 +30,8 @@ public record KeyLocks(Library onQuorate) implements Workload {
 
     @Override
     public boolean supports(ServerUnderTest candidate) {
-        return Recipe.LOCK.supports(candidate)
+        return Workload.super.supports(candidate)
+                && !candidate.hasTlsClients()
                 && (onQuorate == Library.QUORATE || candidate instanceof ServerUnderTest.Quorate);
     }
 
@@ -67,7 +68,7 @@ public record KeyLocks(Library onQuorate) implements Workload {
             LockSupport.parkNanos(SAMPLE_INTERVAL.toNanos());
         }
         Measurement measured = deployment.clients().getFirst().result(Measurement.class);
-        figures.putAll(Recipe.LOCK
+        figures.putAll(new Recipe(Recipe.Kind.THREADS, onQuorate)
                 .outcome(measured, servers.cpuNanos() - cpuBefore, Optional.empty())
                 .figures());
         deployment.discard();

@@ -69,8 +69,11 @@ public record LeaderFault(Fault fault) implements Workload {
     private RetryingWriters.Result observe(Deployment deployment, Fault inflicted, Duration before) throws IOException {
         Ensemble ensemble = deployment.servers(EnsembleSpec.ENSEMBLE);
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            Optional<RetryingWriters.Result> result = tryOnce(deployment.candidate(), ensemble, inflicted, before);
+            Endpoint leader = ensemble.leader();
+            Optional<RetryingWriters.Result> result =
+                    tryOnce(deployment.candidate(), ensemble, leader, inflicted, before);
             if (result.isPresent()) {
+                ensemble.repair(leader);
                 return result.get();
             }
             System.err.println("  " + deployment.candidate().name() + " changed its leader before the fault");
@@ -79,12 +82,12 @@ public record LeaderFault(Fault fault) implements Workload {
     }
 
     /// Empty if the leader changed before the fault, so that the clients were not at the followers.
-    private static Optional<RetryingWriters.Result> tryOnce(
-            ServerUnderTest candidate, Ensemble ensemble, Fault inflicted, Duration before) throws IOException {
-        List<Endpoint> servers = ensemble.followersFirst();
-        Endpoint leader = servers.getLast();
-        List<Endpoint> followers = servers.subList(0, servers.size() - 1);
-        RetryingWriters.Result result;
+    static Optional<RetryingWriters.Result> tryOnce(
+            ServerUnderTest candidate, Ensemble ensemble, Endpoint leader, Fault inflicted, Duration before)
+            throws IOException {
+        List<Endpoint> followers = ensemble.addresses().stream()
+                .filter(server -> !server.equals(leader))
+                .toList();
         try (var gateway = new EtcdGateway();
                 RetryingWriters writers = candidate instanceof ServerUnderTest.Etcd
                         ? RetryingWriters.ofEtcd(gateway, followers, CLIENTS, IN_FLIGHT, ETCD_WRITE_TIMEOUT)
@@ -102,9 +105,7 @@ public record LeaderFault(Fault fault) implements Workload {
             if (writers.hasSeenNewLeader()) {
                 LockSupport.parkNanos(AFTER_CHANGE.toNanos());
             }
-            result = writers.finish();
+            return Optional.of(writers.finish());
         }
-        ensemble.repair(leader);
-        return Optional.of(result);
     }
 }

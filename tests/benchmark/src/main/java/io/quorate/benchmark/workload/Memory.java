@@ -88,9 +88,11 @@ public enum Memory implements Workload {
                 }
             }
             case HEAP_PER_ZNODE -> {
-                long before = ensemble.liveBytes();
+                long before = ensemble.liveBytes(ensemble.leader());
                 LargeTree.create(ensemble.leader(), ZNODES);
-                yield new Outcome(Map.of(Quantity.HEAP, (double) (ensemble.liveBytes() - before) / ZNODES), Map.of());
+                yield new Outcome(
+                        Map.of(Quantity.HEAP, (double) (ensemble.liveBytes(ensemble.leader()) - before) / ZNODES),
+                        Map.of());
             }
         };
     }

@@ -33,18 +33,24 @@ public enum Quantity {
     CUT_OFF("clients cut off", "Clients cut off when the leader fails"),
     /// Each counts once, however many attempts it needed.
     FAILED_WRITES("writes failed", "Writes that fail when the leader fails"),
+    LONGEST_WRITE_IN_CHORES("in chores, ms", "Longest write during scrapes, console pages and a backup, ms"),
+    ELECTIONS("elections", "Elections without a fault"),
+    FILL("fill s", "Time to reach the size, s"),
+    RESTART("restart s", "Time until a killed server serves again, s"),
+    JOIN("join s", "Time until a server without data serves, s"),
     READ_P50("read p50 ms", "Median latency of a quiet client's reads, ms"),
     READ_P99("read p99 ms", "p99 latency of a quiet client's reads, ms"),
     WRITE_P50("write p50 ms", "Median latency of a quiet client's writes, ms"),
     WRITE_P99("write p99 ms", "p99 latency of a quiet client's writes, ms"),
     DISCONNECTS("disconnects", "Disconnects of a quiet client"),
-    LOST_SESSIONS("sessions lost", "Sessions that a quiet client loses"),
+    LOST_SESSIONS("sessions lost", "Sessions that idle or quiet clients lose"),
     /// Infinite if the measurement ends first.
     NAMED("s until named", "Time until a condition names the noisy client, s"),
     EARLY_ZNODES("znodes early", "Most znodes in the first tenth of the time"),
     PEAK_ZNODES("znodes peak", "Most znodes"),
     END_ZNODES("znodes end", "Znodes at the end"),
     HEAP("live heap B each", "Live heap, bytes"),
+    LIVE_HEAP("live heap MB", "Live heap of a follower, MB"),
     RESIDENT("RSS MB each", "Resident memory (RSS) of a server, MB"),
     /// Divides each shared page among the processes that map it.
     PROPORTIONAL("PSS MB each", "Proportional resident memory (PSS) of a server, MB");
@@ -59,7 +65,11 @@ public enum Quantity {
 
     /// Whether the quantity counts things, so that it needs no decimals.
     public boolean isCount() {
-        return this == CUT_OFF || this == FAILED_WRITES || this == DISCONNECTS || this == LOST_SESSIONS;
+        return this == CUT_OFF
+                || this == FAILED_WRITES
+                || this == DISCONNECTS
+                || this == LOST_SESSIONS
+                || this == ELECTIONS;
     }
 
     /// The heading on a page. Result files use the short text.

@@ -18,15 +18,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A lock or a registry, used through real client libraries on three servers. The servers and the clients are new for
-/// each workload, and stay for all of its rounds.
-public enum Recipe implements Workload {
-    LOCK,
-    THREADS,
-    /// Helps Curator as an application can: a local lock admits one thread per process.
-    THREADS_GATED,
-    REGISTRY;
+/// each workload, and stay for all of its rounds. The clients have no keys for TLS.
+///
+/// @param onQuorate the library of Quorate's clients; those of ZooKeeper use Curator
+public record Recipe(Kind kind, Library onQuorate) implements Workload {
+    public enum Kind {
+        LOCK_OF_100,
+        LOCK_OF_1000,
+        THREADS,
+        /// Helps Curator as an application can: a local lock admits one thread per process.
+        THREADS_GATED,
+        REGISTRY
+    }
 
-    private static final int CONTENDERS = 100;
     private static final int PROCESSES = 4;
     private static final int THREADS_EACH = 50;
     private static final int INSTANCES = 1000;
@@ -38,33 +42,51 @@ public enum Recipe implements Workload {
     /// The JVM optimizes a method after up to 15,000 calls, and a lock may be handed over only 150 times per second.
     private static final int LOCK_WARM_UP_FACTOR = 15;
 
+    /// In a pause, the servers get their first pings and delete the lock's container, so the JVMs compile again.
+    private static final Duration ROUND_WARM_UP = Duration.ofSeconds(4);
+
     private static final Duration WARM_UP_SLICE = Duration.ofSeconds(2);
 
     @Override
     public String description() {
-        String work = switch (this) {
-            case LOCK -> String.format("handovers of one lock among %d contenders", CONTENDERS);
+        String work = switch (kind) {
+            case LOCK_OF_100, LOCK_OF_1000 -> String.format("handovers of one lock among %,d contenders", contenders());
             case THREADS, THREADS_GATED ->
                 String.format(
                         "handovers of one lock among %d threads in %d processes%s",
-                        PROCESSES * THREADS_EACH, PROCESSES, this == THREADS ? "" : ", Curator behind a local lock");
+                        PROCESSES * THREADS_EACH,
+                        PROCESSES,
+                        kind == Kind.THREADS ? "" : ", Curator behind a local lock");
             case REGISTRY -> String.format("a tenth of %,d instances restart, %d consumers", INSTANCES, CONSUMERS);
         };
-        return work + ", 3 servers; our recipes on Quorate, Curator on ZooKeeper";
+        return work + ", 3 servers; "
+                + (onQuorate == Library.CURATOR ? "Curator on both" : "our recipes on Quorate, Curator on ZooKeeper");
     }
 
-    /// The clients have no keys for TLS.
+    private int contenders() {
+        return kind == Kind.LOCK_OF_1000 ? 1000 : 100;
+    }
+
     @Override
     public boolean supports(ServerUnderTest candidate) {
-        return Workload.super.supports(candidate) && !candidate.settings().contains("secureClientPort");
+        return Workload.super.supports(candidate) && !candidate.hasTlsClients();
     }
 
     @Override
     public void warmUp(Deployment deployment, Duration duration) throws IOException {
-        Library library = deployment.candidate() instanceof ServerUnderTest.Apache ? Library.CURATOR : Library.QUORATE;
-        int processes = this == THREADS || this == THREADS_GATED ? PROCESSES : 1;
+        Library library = deployment.candidate() instanceof ServerUnderTest.Apache ? Library.CURATOR : onQuorate;
+        int processes = kind == Kind.THREADS || kind == Kind.THREADS_GATED ? PROCESSES : 1;
         deployment.startClients(EnsembleSpec.ENSEMBLE, library, scenario(library, deployment.newFile()), processes);
-        long end = System.nanoTime() + (this == REGISTRY ? WARM_UP_FACTOR : LOCK_WARM_UP_FACTOR) * duration.toNanos();
+        runFor(deployment, duration.multipliedBy(kind == Kind.REGISTRY ? WARM_UP_FACTOR : LOCK_WARM_UP_FACTOR));
+    }
+
+    @Override
+    public void warmUpForRound(Deployment deployment) throws IOException {
+        runFor(deployment, ROUND_WARM_UP);
+    }
+
+    private static void runFor(Deployment deployment, Duration duration) throws IOException {
+        long end = System.nanoTime() + duration.toNanos();
         while (System.nanoTime() - end < 0) {
             Map<String, Long> errors =
                     ScenarioProcess.measure(deployment.clients(), WARM_UP_SLICE).errors();
@@ -75,9 +97,9 @@ public enum Recipe implements Workload {
     }
 
     private List<String> scenario(Library library, Path counters) {
-        int admitted = this == THREADS_GATED && library == Library.CURATOR ? 1 : THREADS_EACH;
-        Stream<Object> words = switch (this) {
-            case LOCK -> Stream.of("lock", CONTENDERS, CONTENDERS, CONTENDERS, 1, counters);
+        int admitted = kind == Kind.THREADS_GATED && library == Library.CURATOR ? 1 : THREADS_EACH;
+        Stream<Object> words = switch (kind) {
+            case LOCK_OF_100, LOCK_OF_1000 -> Stream.of("lock", contenders(), contenders(), contenders(), 1, counters);
             case THREADS, THREADS_GATED -> Stream.of("lock", 1, THREADS_EACH, admitted, PROCESSES, counters);
             case REGISTRY -> Stream.of("registry", INSTANCES, CONSUMERS);
         };
@@ -98,8 +120,8 @@ public enum Recipe implements Workload {
 
     Outcome outcome(Measurement measured, long serverCpuNanos, Optional<ClientTraffic.Bytes> bytes) {
         var figures = new EnumMap<Quantity, Double>(Quantity.class);
-        switch (this) {
-            case LOCK, THREADS, THREADS_GATED -> {
+        switch (kind) {
+            case LOCK_OF_100, LOCK_OF_1000, THREADS, THREADS_GATED -> {
                 double handovers = (double) measured.operations();
                 figures.put(Quantity.OPERATIONS, 1e9 / measured.nanosPerOperation());
                 figures.put(Quantity.SERVER_CPU, serverCpuNanos / 1e3 / handovers);

@@ -42,6 +42,8 @@ public record SteadyLoad(Traffic traffic, ClientLayout layout) implements Worklo
     /// that kind, and deoptimizes when a session is opened or closed.
     private static final Duration WARM_UP_SLICE = Duration.ofSeconds(2);
 
+    private static final Duration ROUND_WARM_UP = Duration.ofSeconds(1);
+
     @Override
     public String description() {
         return traffic.text() + ", " + layout.text();
@@ -70,6 +72,14 @@ public record SteadyLoad(Traffic traffic, ClientLayout layout) implements Worklo
         long end = System.nanoTime() + nanos;
         for (long left = nanos; left > 0; left = end - System.nanoTime()) {
             steady.measure(deployment, Duration.ofNanos(Math.min(left, WARM_UP_SLICE.toNanos())));
+        }
+    }
+
+    @Override
+    public void warmUpForRound(Deployment deployment) throws IOException {
+        // etcd and the floor have next to nothing to compile.
+        if (Workload.super.supports(deployment.candidate())) {
+            measure(deployment, ROUND_WARM_UP);
         }
     }
 

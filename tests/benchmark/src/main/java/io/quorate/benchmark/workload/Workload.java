@@ -25,6 +25,9 @@ public interface Workload {
         measure(deployment, duration);
     }
 
+    /// Called right before each round, since the servers have idled during the turns of the others.
+    default void warmUpForRound(Deployment deployment) throws IOException {}
+
     /// @param duration the length of the measurement, unless the workload has its own
     Outcome measure(Deployment deployment, Duration duration) throws IOException;
 

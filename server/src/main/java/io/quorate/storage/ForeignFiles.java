@@ -20,7 +20,7 @@ public final class ForeignFiles {
     private ForeignFiles() {}
 
     static boolean isReadOnly(Path file) {
-        return Files.isReadable(file) && !Files.isWritable(file);
+        return !Files.isWritable(file) && Files.isReadable(file);
     }
 
     /// Replaces `file` with a copy that this process owns. The caller syncs the directory.

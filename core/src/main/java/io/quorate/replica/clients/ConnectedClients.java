@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The clients that are connected to this server, and their watches.
@@ -175,7 +176,13 @@ final class ConnectedClients {
 
     /// A copy of the list of clients, oldest connection first.
     List<Client> all() {
+        return matching(client -> true);
+    }
+
+    /// Like {@link #all}, but sorts only the clients that it returns.
+    List<Client> matching(Predicate<Client> condition) {
         return byConnection.values().stream()
+                .filter(condition)
                 .sorted(Comparator.comparingLong(client -> client.connection().value()))
                 .toList();
     }

@@ -110,7 +110,7 @@ final class Hold {
         missed = new MissedTxns(history.tree(), settings.maxMissedTxnBytes());
         restartHandshakes();
         if (!lost.logsSessionMoves()) {
-            clients.all().forEach(Client::markMayHaveMovedUnlogged);
+            clients.unordered().forEach(Client::markMayHaveMovedUnlogged);
         }
         // A setWatches request replays the changes up to the newest state, so it cannot run at an earlier one.
         closeIf(
@@ -256,7 +256,7 @@ final class Hold {
         }
         if (!leader.logsSessionMoves() || history.currentEpoch() > epoch + 1) {
             // This also covers the unknown leader of an epoch in between.
-            clients.all().forEach(Client::markMayHaveMovedUnlogged);
+            clients.unordered().forEach(Client::markMayHaveMovedUnlogged);
         }
         deliverMissedTxns(history.tree());
         if (history.currentEpoch() != epoch) {
@@ -367,7 +367,7 @@ final class Hold {
     }
 
     private void closeIf(Predicate<Client> condition, String reason) {
-        clients.all().stream().filter(condition).forEach(client -> close(client, reason));
+        clients.matching(condition).forEach(client -> close(client, reason));
     }
 
     private void close(Client client, String reason) {

@@ -65,8 +65,8 @@ public final class LeaderTimeout {
     private int doublings = DOUBLINGS_AT_START;
     private final Timer attempt = new Timer(Timeout.EPOCH_ATTEMPT);
 
-    private @Nullable Object scannedSessions;
-    private long minSessionTimeoutNanos;
+    private SessionScan sessions = new SessionScan(Long.MAX_VALUE, 0);
+    private long scannedAtNanos = Long.MIN_VALUE;
 
     public LeaderTimeout(
             Supplier<Settings> settings, History history, DiskWatchdog disk, ReplicaClock clock, Outbox outbox) {
@@ -106,6 +106,11 @@ public final class LeaderTimeout {
 
     /// @param gapNanos the longest recent gap between two packets of the peer
     long grownNanos(long gapNanos) {
+        // Each batch of events asks again while a peer is silent. A scan this recent was made during the silence.
+        if (scannedAtNanos <= clock.nowNanos() - configuredNanos() / 2) {
+            scannedAtNanos = clock.nowNanos();
+            sessions = SessionScan.of(history.tree());
+        }
         long silenceNanos = Math.max(gapNanos, pauses.nanosAt(clock.nowNanos()));
         return Math.max(Math.min(MARGIN * silenceNanos, maxNanos()), MARGIN * costNanos());
     }
@@ -114,7 +119,7 @@ public final class LeaderTimeout {
     private long costNanos() {
         return isPatient
                 ? syncLimitNanos()
-                : Math.max(changeNanos(), configuredNanos() / MARGIN) + longSteps.maxNanos();
+                : Math.max(changeNanos(), configuredNanos() / MARGIN) + longSteps.maxNanos(sessions);
     }
 
     private long changeNanos() {
@@ -139,16 +144,8 @@ public final class LeaderTimeout {
 
     /// How far silences may raise the timeout. Sessions are not confirmed during a silence, so an election is better
     /// than a wait that their clients would not survive.
-    @SuppressWarnings("ReferenceEquality") // immutable, and replaced when it changes
     private long maxNanos() {
-        var sessions = history.tree().sessions();
-        if (sessions != scannedSessions) {
-            scannedSessions = sessions;
-            minSessionTimeoutNanos = Long.MAX_VALUE;
-            sessions.forEach(session -> minSessionTimeoutNanos =
-                    Math.min(minSessionTimeoutNanos, TimeUnit.MILLISECONDS.toNanos(session.getValue())));
-        }
-        return Math.max(2 * configuredNanos(), minSessionTimeoutNanos / 5 * 2);
+        return Math.max(2 * configuredNanos(), sessions.minTimeoutNanos() / 5 * 2);
     }
 
     /// This server leaves its role, as it has received nothing since `sinceNanos`.

@@ -1,7 +1,5 @@
 package io.quorate.replica.state;
 
-import io.quorate.model.SessionId;
-import io.quorate.tree.Tree;
 import io.quorate.zab.timer.Timeout;
 import io.quorate.zab.timer.Timer;
 
@@ -36,15 +34,8 @@ public final class LongSteps {
         }
     }
 
-    /// May scan all sessions.
-    long maxNanos() {
-        Tree tree = history.tree();
-        long znodes = othersMayApply.isRunning(clock.nowNanos()) ? deleted : 0;
-        if (tree.ephemeralCount() >= MIN_ZNODES) {
-            for (SessionId owner : tree.ephemeralOwners()) {
-                znodes = Math.max(znodes, tree.ephemeralsOf(owner).size());
-            }
-        }
+    long maxNanos(SessionScan sessions) {
+        long znodes = Math.max(othersMayApply.isRunning(clock.nowNanos()) ? deleted : 0, sessions.maxEphemerals());
         return znodes < MIN_ZNODES ? 0 : znodes * NANOS_PER_ZNODE;
     }
 }

@@ -147,6 +147,15 @@ public final class BenchmarkMain implements Callable<Integer> {
                     + " files, the last file wins.")
     private List<Path> from = List.of();
 
+    @Option(
+            names = "--publish",
+            description = "Writes the figures of the JSON files in " + Manual.RESULTS + " into the manual and the"
+                    + " READMEs, without measuring.")
+    private boolean publish;
+
+    @Option(names = "--root", hidden = true, description = "The checkout.")
+    private Path root = Path.of("");
+
     @Option(names = "--build", arity = "3", hidden = true, description = "A build: its name, its checkout, its jars.")
     private List<String> builds = new ArrayList<>();
 
@@ -172,6 +181,9 @@ public final class BenchmarkMain implements Callable<Integer> {
                 chosen.forEach(step -> System.out.printf(
                         "%-34s %s%n", step.name(), step.workload().description()));
                 return CommandLine.ExitCode.OK;
+            }
+            if (publish) {
+                return publish();
             }
             RunResult other = earlier == null ? null : read("--earlier", earlier);
             if (!from.isEmpty()) {
@@ -293,6 +305,15 @@ public final class BenchmarkMain implements Callable<Integer> {
         }
         System.out.println(Page.write(pages(), runs, other));
         return CommandLine.ExitCode.OK;
+    }
+
+    private int publish() throws InvalidOption {
+        try {
+            new Manual(root).write();
+            return CommandLine.ExitCode.OK;
+        } catch (IOException e) {
+            throw new InvalidOption("--publish: " + e.getMessage());
+        }
     }
 
     private Path pages() {

@@ -3,9 +3,8 @@ package io.quorate.benchmark;
 import io.quorate.benchmark.workload.NoisyClient;
 import io.quorate.benchmark.workload.Quantity;
 import java.util.List;
-import java.util.function.Function;
 
-/// The section of `performance.md` on a noisy client, with one row for each kind of load and server.
+/// The table on a noisy client, with one row for each kind of load and server.
 final class NoisyClientTable {
     private record Line(Summary summary, String workload, String server) {
         String median(Quantity quantity) {
@@ -20,8 +19,7 @@ final class NoisyClientTable {
 
     private NoisyClientTable() {}
 
-    /// As {@link FailoverTable#of}.
-    static String of(Summary summary, Function<List<String>, String> origin) {
+    static String of(Summary summary) {
         var table = new Table<Line>("50 connections");
         table.column("server", line -> Summary.displayName(line.server));
         table.number("their ops/s", line -> line.median(Quantity.OPERATIONS));
@@ -40,14 +38,6 @@ final class NoisyClientTable {
                 }
             }
         }
-        List<String> measured = table.rows().stream().map(Line::workload).toList();
-        return measured.isEmpty() ? "" : """
-
-                ## A noisy client
-
-                One application loads the servers without a pause. Latencies and lost sessions are those of another, quiet client.
-                The last two columns show the worst round. See [the method](benchmark.md#a-noisy-client).
-
-                %s%s""".formatted(table.markdown(), origin.apply(measured));
+        return table.markdown();
     }
 }

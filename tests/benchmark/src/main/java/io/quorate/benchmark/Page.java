@@ -5,21 +5,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Writes results as Markdown: `performance.md` has the main figures and a chart, and `performance-all.md` has one
 /// table per quantity.
 final class Page {
     private static final String ALL = "performance-all.md";
-    private static final String PICTURE = "performance-throughput.svg";
+    static final String PICTURE = "performance-throughput.svg";
 
     private final List<RunResult> runs;
     private final Summary summary;
     private final @Nullable RunResult earlier;
 
-    private Page(List<RunResult> runs, @Nullable RunResult earlier) {
+    Page(List<RunResult> runs, @Nullable RunResult earlier) {
         this.runs = runs;
         this.summary = Summary.merged(runs);
         this.earlier = earlier;
@@ -31,31 +29,23 @@ final class Page {
     static Path write(Path directory, List<RunResult> runs, @Nullable RunResult earlier) throws IOException {
         var page = new Page(runs, earlier);
         Path pictures = Files.createDirectories(directory.resolve("pictures"));
-        var overview = new Overview(page.summary, runs.getLast().conditions(), page::origin);
         String picture = BarChart.svg(page.summary);
         if (!picture.isEmpty()) {
             Files.writeString(pictures.resolve(PICTURE), picture);
         }
         Files.writeString(directory.resolve(ALL), page.all());
-        return Files.writeString(directory.resolve("performance.md"), page.mainPage(overview, !picture.isEmpty()));
+        return Files.writeString(directory.resolve("performance.md"), page.mainPage(!picture.isEmpty()));
     }
 
-    private String mainPage(Overview overview, boolean pictured) {
-        return """
+    private String mainPage(boolean pictured) {
+        var text = new StringBuilder("""
                 # Performance
 
-                %sAll servers did the same work in turns, on one machine that also ran the clients. Figures are medians of the
-                rounds. A ratio is the first server's figure divided by the other's, with the smallest and the largest round in brackets.
-                %s%s
-                ## Conditions, and how to repeat it
-                %s
-                In a checkout, `./quorate bench` writes this page and `performance-all.md` (`tests/benchmark/results.md`)
-                in over an hour. Compare figures only within a run. [What is measured, and how](benchmark.md).
-                """.formatted(
-                        overview.headline(),
-                        pictured ? "\n![Operations per second](pictures/" + PICTURE + ")\n" : "",
-                        overview.sections(),
-                        conditions());
+                The manual's page `docs/performance.md` explains these tables. `performance-all.md` has all figures.
+                """).append(conditions());
+        text.append(pictured ? "\n![Operations per second](pictures/" + PICTURE + ")\n" : "");
+        new Overview(summary).tables().forEach((title, table) -> text.append("\n## " + title + "\n\n" + table));
+        return text.toString();
     }
 
     private String conditions() {
@@ -74,27 +64,7 @@ final class Page {
         return text.toString();
     }
 
-    /// Names the runs that measured these workloads. Empty if there is only one run.
-    private String origin(List<String> workloads) {
-        if (runs.size() == 1) {
-            return "";
-        }
-        return workloads.stream()
-                .map(this::lastRunOf)
-                .distinct()
-                .sorted()
-                .map(index -> "run " + (index + 1))
-                .collect(Collectors.joining(", ", "\nFrom ", ".\n"));
-    }
-
-    private int lastRunOf(String workload) {
-        return IntStream.range(0, runs.size())
-                .filter(index -> runs.get(index).summary().workloads().contains(workload))
-                .max()
-                .orElseThrow();
-    }
-
-    private String all() {
+    String all() {
         var text = new StringBuilder("""
                 # All figures of the benchmark
 

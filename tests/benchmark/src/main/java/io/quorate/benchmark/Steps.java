@@ -134,6 +134,7 @@ final class Steps {
             new Step("scale-watches-5m", new Scale(Dimension.WATCHES, 5_000_000)),
             new Step("scale-acls-10k", new Scale(Dimension.ACLS, 10_000)),
             new Step("scale-acls-100k", new Scale(Dimension.ACLS, 100_000)),
+            new Step("scale-values", Memory.LARGE_VALUES),
             new Step("scale-voters-3", new Scale(Dimension.VOTERS, 3)),
             new Step("scale-voters-7", new Scale(Dimension.VOTERS, 7)));
 

@@ -81,6 +81,12 @@ record Summary(List<String> candidates, List<Sample> samples) {
         return candidates.subList(1, candidates.size());
     }
 
+    List<String> floorLast() {
+        return candidates.stream()
+                .sorted(Comparator.comparing(ServerUnderTest.Floor.NAME::equals))
+                .toList();
+    }
+
     /// The names of the workloads that have figures.
     List<String> workloads() {
         return samples.stream().map(Sample::workload).distinct().toList();
@@ -114,9 +120,7 @@ record Summary(List<String> candidates, List<Sample> samples) {
     /// @param earlier a run whose ratios are shown as well
     Table<Row> comparison(String corner, @Nullable Summary earlier) {
         var table = new Table<Row>(corner);
-        List<String> floorLast = candidates.stream()
-                .sorted(Comparator.comparing(ServerUnderTest.Floor.NAME::equals))
-                .toList();
+        List<String> floorLast = floorLast();
         floorLast.forEach(server -> table.number(displayName(server), row -> row.medianText(server)));
         for (String other : floorLast.subList(1, floorLast.size())) {
             table.column("to " + displayName(other), row -> ratioText(row, other));

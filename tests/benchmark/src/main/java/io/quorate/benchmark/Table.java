@@ -38,7 +38,11 @@ final class Table<R> {
         return lines.stream().map(Line::row).toList();
     }
 
+    /// Empty without rows.
     String markdown() {
+        if (lines.isEmpty()) {
+            return "";
+        }
         var text = new StringBuilder(markdown(corner, Column::head)).append(markdown("---", Column::rule));
         lines.forEach(line -> text.append(markdown(line.label, column -> column.cell.apply(line.row))));
         return text.toString();

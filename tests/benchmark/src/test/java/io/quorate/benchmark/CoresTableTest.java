@@ -21,7 +21,7 @@ final class CoresTableTest {
     }
 
     private static String section(Sample... samples) {
-        return CoresTable.of(new Summary(List.of("Quorate"), List.of(samples)), _ -> "");
+        return CoresTable.of(new Summary(List.of("Quorate"), List.of(samples)));
     }
 
     @Test
@@ -31,10 +31,8 @@ final class CoresTableTest {
                         sample("cores-set-30x10", 3.0, 2.0, 1.0),
                         sample("cores-ensemble-set-30x10-spread", 1.0, 1.0, 18.0)))
                 .contains(
-                        "| one server: read | 0.400 (0.400 to 0.400) | 2.00 | 0.100 | 16 % | 2,000,000 | 2,500,000 |",
-                        "| 50 % | 330,000 | 330,000 |",
-                        "| 5 % | 400,000 | 800,000 |",
-                        "a calculation, not a measurement");
+                        "| one server: read | 0.400 | 16 % | 2,000,000 | 2,500,000 |",
+                        "| 50 % | 330,000 | 330,000 |", "| 5 % | 400,000 | 800,000 |");
     }
 
     @Test

@@ -66,7 +66,7 @@ final class PageTest {
     }
 
     @Test
-    void theMainPageOpensWithThreeServersAndTheOtherHasAllFigures(@TempDir Path directory) throws Exception {
+    void theMainPageHasTheMainFiguresAndTheOtherHasAll(@TempDir Path directory) throws Exception {
         var samples = new ArrayList<Sample>();
         samples.addAll(busy("ensemble-set-30x10-spread", 600, 100, 1200, 50));
         samples.addAll(busy("ensemble-create-30x10-spread", 400, 100, 1200, 50));
@@ -75,21 +75,12 @@ final class PageTest {
 
         assertThat(page(directory, samples))
                 .content()
-                .startsWith("""
-                        # Performance
-
-                        On three servers, Quorate handles 6.00 times as many writes per second as ZooKeeper 3.10.0,
-                        4.00 times as many creates and 8.00 times as many reads. A write takes 0.167 of its CPU time.
-
-                        On three servers, Quorate handles 12.0 times as many writes per second as etcd,
-                        """)
                 .contains(
-                        "| operations per second | Quorate | ZooKeeper | etcd | floor | to ZooKeeper | to etcd | to floor |",
-                        "| three servers: write | 600 | 100 | 50.0 | 1,200 | 6.00 (6.00 to 6.00) | 12.0 (12.0 to 12.0)"
-                                + " | 0.500 (0.500 to 0.500) |",
-                        "| three servers: write | 1.00 | 6.00 | 12.0 | 0.500 | 0.167 (0.167 to 0.167) |",
+                        "| operations per second | Quorate | ZooKeeper | etcd | Quorate / ZooKeeper (range)"
+                                + " | CPU time, Quorate / ZooKeeper |",
+                        "| three servers: write | 600 | 100 | 50.0 | 6.00 (6.00 to 6.00) | 0.167 |",
                         "(pictures/performance-throughput.svg)")
-                .doesNotContain("as floor", "Latency", "| 300 |");
+                .doesNotContain("floor", "Latency", "| 300 |");
         assertThat(directory.resolve("performance-all.md"))
                 .content()
                 .contains(
@@ -110,8 +101,8 @@ final class PageTest {
         samples.addAll(busy("get-30x10", 1, 1, 1));
         assertThat(page(directory, samples))
                 .content()
-                .contains("| just started | 100 | 200 | 0.500 (0.500 to 0.500) |")
-                .containsSubsequence("## Throughput and CPU time", "## Memory");
+                .contains("| just after the start | 100 | 200 | 0.500 (0.500 to 0.500) |")
+                .containsSubsequence("## Throughput", "## Memory");
     }
 
     @Test
@@ -122,8 +113,7 @@ final class PageTest {
         String before = "";
         for (Step step : Steps.DEFAULT_RUN) {
             samples.add(new Sample("Quorate", step.name(), 1, new Outcome(figures, Map.of())));
-            RunResult run = run(samples);
-            String sections = new Overview(run.summary(), run.conditions(), _ -> "").sections();
+            String sections = new Overview(run(samples).summary()).tables().toString();
             assertThat(sections).as(step.name()).isNotEqualTo(before);
             assertThat(step.rounds()).as(step.name()).isGreaterThanOrEqualTo(3);
             before = sections;
@@ -158,8 +148,7 @@ final class PageTest {
         samples.addAll(busy("disk", 777));
         assertThat(page(directory, samples))
                 .content()
-                .contains("a machine", "a CPU", "-Xint", "--rounds 3", "| one server: read | 200 |")
-                .doesNotContain("From run");
+                .contains("a machine", "a CPU", "-Xint", "--rounds 3", "| one server: read | 200 |");
         assertThat(directory.resolve("performance-all.md"))
                 .content()
                 .contains("run of 1970-01-01T00:00:00Z")
@@ -194,14 +183,30 @@ final class PageTest {
     }
 
     @Test
-    void lockAndRegistryShareATable(@TempDir Path directory) throws Exception {
+    void lockAndRegistryComeFirst(@TempDir Path directory) throws Exception {
         var samples = new ArrayList<>(busy("recipe-lock", 400, 100));
         samples.addAll(samples("recipe-registry-small", Quantity.TIME, 20, 40));
+        samples.addAll(busy("get-30x10", 200, 100));
+        assertThat(page(directory, samples))
+                .content()
+                .containsSubsequence(
+                        "| 100 contenders, Quorate's client | 400 | 100 | 4.00 (4.00 to 4.00) | 0.250 |",
+                        "| Quorate's client | 20.0 | 40.0 | 0.500 (0.500 to 0.500) |",
+                        "## Throughput");
+    }
+
+    @Test
+    void aSizeHasOneRowAndShowsAServerThatFailed(@TempDir Path directory) throws Exception {
+        var samples = new ArrayList<>(samples("scale-znodes-1m", Quantity.FILL, 1, 1));
+        samples.addAll(samples("scale-znodes-1m", Quantity.LIVE_HEAP, 200, 400));
+        samples.addAll(samples("scale-znodes-10m", Quantity.FILL, 1));
+        samples.addAll(samples("scale-znodes-10m", Quantity.LIVE_HEAP, 2000));
         assertThat(page(directory, samples))
                 .content()
                 .contains(
-                        "| 100 contenders | 400 | 100 | 4.00 (4.00 to 4.00) |",
-                        "| registry: until all views are right, ms | 20.0 | 40.0 | 0.500 (0.500 to 0.500) |");
+                        "| size: Quorate / ZooKeeper | maximum heap, MB | heap in use, MB |",
+                        "| 1,000,000 znodes | 1,000 | 200 / 400 |",
+                        "| 10,000,000 znodes | 6,500 | 2,000 / failed |");
     }
 
     @Test
@@ -214,7 +219,6 @@ final class PageTest {
                 .contains(
                         "| one server: read | 400 |",
                         "| one server: write | 300 |",
-                        "From run 1, run 2.",
                         "run 2 of 1970-01-01T00:00:00Z: get-30x10")
                 .doesNotContain("| 200 |");
     }

@@ -3,11 +3,17 @@ package io.quorate.benchmark.workload;
 import io.quorate.benchmark.ensemble.Ensemble;
 import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.ensemble.ServerUnderTest;
+import io.quorate.benchmark.load.Creations;
 import io.quorate.benchmark.load.Generator;
 import io.quorate.benchmark.load.LargeTree;
+import io.quorate.benchmark.load.Load;
+import io.quorate.benchmark.load.LoadStats;
 import io.quorate.benchmark.load.RequestSource;
+import io.quorate.model.ErrorCode;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
@@ -18,7 +24,9 @@ public enum Memory implements Workload {
     BURST,
     FILLED,
     SESSIONS,
-    HEAP_PER_ZNODE;
+    HEAP_PER_ZNODE,
+    /// How much fits into the default heap.
+    LARGE_VALUES;
 
     private static final Duration SETTLED = Duration.ofSeconds(10);
     private static final int CLIENTS = 50;
@@ -30,9 +38,14 @@ public enum Memory implements Workload {
     /// So many fit in the default heap.
     private static final int ZNODES = 1_000_000;
 
+    private static final int LARGE_VALUE_BYTES = 50_000;
+
+    /// ZooKeeper has no limit, and would run out of heap with many more.
+    private static final int OFFERED_VALUES = 13_000;
+
     private EnsembleSpec spec() {
         return switch (this) {
-            case EMPTY, BURST -> EnsembleSpec.STANDALONE;
+            case EMPTY, BURST, LARGE_VALUES -> EnsembleSpec.STANDALONE;
             case FILLED -> EnsembleSpec.STANDALONE.withZnodes(ZNODES);
             case SESSIONS -> EnsembleSpec.ENSEMBLE;
             case HEAP_PER_ZNODE -> EnsembleSpec.LARGE_TREE.withZnodes(0);
@@ -47,6 +60,8 @@ public enum Memory implements Workload {
             case FILLED -> "memory after creating them, " + spec();
             case SESSIONS -> String.format("memory with %,d sessions, %s", SESSION_COUNT, spec());
             case HEAP_PER_ZNODE -> String.format("live heap per znode, of %,d", ZNODES);
+            case LARGE_VALUES ->
+                String.format("%,d creates of %,d bytes, %s", OFFERED_VALUES, LARGE_VALUE_BYTES, spec());
         };
     }
 
@@ -57,7 +72,7 @@ public enum Memory implements Workload {
 
     @Override
     public int maxRounds() {
-        return this == HEAP_PER_ZNODE ? 1 : 3;
+        return this == HEAP_PER_ZNODE || this == LARGE_VALUES ? 1 : 3;
     }
 
     @Override
@@ -94,7 +109,19 @@ public enum Memory implements Workload {
                         Map.of(Quantity.HEAP, (double) (ensemble.liveBytes(ensemble.leader()) - before) / ZNODES),
                         Map.of());
             }
+            case LARGE_VALUES -> offerLargeValues(ensemble);
         };
+    }
+
+    private static Outcome offerLargeValues(Ensemble ensemble) throws IOException {
+        try (Load load = Load.connect(List.of(ensemble.leader()), 1)) {
+            var creates = new Creations("", new byte[LARGE_VALUE_BYTES], OFFERED_VALUES);
+            LoadStats stats = load.run(List.of(creates), IN_FLIGHT, Load.UNTIL_EXHAUSTED);
+            var errors = new HashMap<>(stats.errors());
+            // That is the reply at the memory limit.
+            errors.keySet().removeIf(error -> error.startsWith(ErrorCode.BAD_ARGUMENTS.toString()));
+            return new Outcome(Map.of(Quantity.STORED, (double) stats.operations()), errors);
+        }
     }
 
     private Outcome resident(Ensemble ensemble) throws IOException {

@@ -49,6 +49,7 @@ public enum Quantity {
     EARLY_ZNODES("znodes early", "Most znodes in the first tenth of the time"),
     PEAK_ZNODES("znodes peak", "Most znodes"),
     END_ZNODES("znodes end", "Znodes at the end"),
+    STORED("znodes stored", "Znodes that the server accepts"),
     HEAP("live heap B each", "Live heap, bytes"),
     LIVE_HEAP("live heap MB", "Live heap of a follower, MB"),
     RESIDENT("RSS MB each", "Resident memory (RSS) of a server, MB"),

@@ -31,6 +31,10 @@ public record Scale(Dimension dimension, int size) implements Workload {
         return String.format("%,d %s", size, dimension.unit);
     }
 
+    public int heapMegabytes() {
+        return dimension.spec(size).heapMegabytes();
+    }
+
     /// The clients have no keys for TLS.
     @Override
     public boolean supports(ServerUnderTest candidate) {

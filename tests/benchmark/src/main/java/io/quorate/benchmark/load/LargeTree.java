@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntUnaryOperator;
@@ -22,6 +23,11 @@ public final class LargeTree {
     private static final int DIGITS = 9;
     private static final int FILLING_CLIENTS = 20;
     private static final int FILLING_IN_FLIGHT = 50;
+
+    /// ZooKeeper keeps a snapshot for every 100,000 txns or fewer. Ten million single creates would leave over 80 GB.
+    private static final int MAX_SINGLE_CREATES = 1_000_000;
+
+    private static final int CREATES_PER_MULTI = 100;
     private static final byte[] CONTENT =
             Arrays.copyOf("one of many".getBytes(StandardCharsets.US_ASCII), Znodes.CONTENT_BYTES);
 
@@ -48,6 +54,10 @@ public final class LargeTree {
                 .mapToObj(LargeTree::parent);
         Stream<Request> creates = Stream.concat(Stream.of(ROOT), parents).map(Znodes::create);
         Generator.complete("creating the parents", leader, 1, FILLING_IN_FLIGHT, _ -> new Script(creates.iterator()));
+        if (znodes > MAX_SINGLE_CREATES) {
+            createInMultis(leader, znodes);
+            return;
+        }
         Generator.complete(
                 "filling the tree",
                 leader,
@@ -56,10 +66,28 @@ public final class LargeTree {
                 client -> fill(client * znodes / FILLING_CLIENTS, (client + 1) * znodes / FILLING_CLIENTS));
     }
 
+    private static void createInMultis(Endpoint leader, int znodes) throws IOException {
+        Iterator<Request> multis = IntStream.iterate(0, first -> first < znodes, first -> first + CREATES_PER_MULTI)
+                .<Request>mapToObj(first -> new Request.Multi(
+                        OpCode.MULTI,
+                        IntStream.range(first, Math.min(first + CREATES_PER_MULTI, znodes))
+                                .mapToObj(LargeTree::createOf)
+                                .toList()))
+                .iterator();
+        Generator.complete("filling the tree", leader, 1, FILLING_IN_FLIGHT, _ -> new Script(multis));
+        // The header of a multi's reply has no error, even if the multi has failed.
+        Stream<Request> reads = IntStream.iterate(0, first -> first < znodes, first -> first + CREATES_PER_MULTI)
+                .mapToObj(number -> new Request.Watchable(OpCode.EXISTS, path(number), false));
+        Generator.complete("checking the tree", leader, 1, FILLING_IN_FLIGHT, _ -> new Script(reads.iterator()));
+    }
+
+    private static Request createOf(int number) {
+        return new Request.Create(OpCode.CREATE, path(number), CONTENT, List.copyOf(Acl.OPEN), 0, 0);
+    }
+
     /// Creates the znodes from `first` to `end`, exclusive.
     private static RequestSource fill(int first, int end) {
-        var create = new Request.Create(OpCode.CREATE, path(0), CONTENT, List.copyOf(Acl.OPEN), 0, 0);
-        return new Numbered(create, new byte[0], Integer.BYTES + path(0).length(), end - first, sent -> first + sent);
+        return new Numbered(createOf(0), new byte[0], Integer.BYTES + path(0).length(), end - first, sent -> first + sent);
     }
 
     /// Endless getData requests for random znodes.

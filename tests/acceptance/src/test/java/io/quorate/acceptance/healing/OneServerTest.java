@@ -88,6 +88,7 @@ final class OneServerTest extends OnTestbed {
         Ensemble ensemble = files.ensemble(testbed, ALL_QUORATE, Map.of()).start();
         Writers writers = startWriters(ensemble);
         Member victim = ensemble.inRole(role);
+        PreparedFiles.removeSnapshotOfStart(victim);
         damageAndRestart(victim, victim.data(), fault, writers);
         // From here on, each election and each write needs the healed server.
         Eventually.holds(victim + " may vote", () -> !victim.ask("cond").contains("rejoining"));
@@ -104,6 +105,7 @@ final class OneServerTest extends OnTestbed {
         Ensemble ensemble = files.ensemble(testbed, ALL_QUORATE, FAST_CHECK).start();
         Writers writers = startWriters(ensemble);
         Member victim = ensemble.inRole(role);
+        PreparedFiles.removeSnapshotOfStart(victim);
         if (fault.target() == Target.NEWEST_LOG) {
             // Each flush rewrites the last block, which would undo the damage in a short log.
             Flood.createThrough(List.of(victim), "/several-blocks", 200);
@@ -123,6 +125,20 @@ final class OneServerTest extends OnTestbed {
         assertFilesAreWhole(victim, finish(writers, ensemble));
     }
 
+    /// The server starts from the older snapshot. Only the background check sets the damaged one aside.
+    @Test
+    @Tag("long")
+    void theNewerOfTwoSnapshotsIsDamaged() throws Exception {
+        Ensemble ensemble = files.ensemble(testbed, ALL_QUORATE, FAST_CHECK).start();
+        Writers writers = startWriters(ensemble);
+        Member victim = ensemble.inRole(Mode.FOLLOWER);
+        Path snapshot = PreparedFiles.awaitSnapshotOfStart(victim);
+        damageAndRestart(victim, victim.data(), new FileFault(Harm.FLIPPED_BIT, Target.NEWEST_SNAPSHOT), writers);
+        Eventually.passes(
+                victim + " sets the snapshot aside", () -> assertThat(snapshot).doesNotExist());
+        assertFilesAreWhole(victim, finish(writers, ensemble));
+    }
+
     @ParameterizedTest
     @MethodSource("ofTheHistory")
     @Tag("long")
@@ -131,6 +147,7 @@ final class OneServerTest extends OnTestbed {
         Member victim = ensemble.member(1);
         DataFiles log = PreparedFiles.separateLog(victim);
         Writers writers = startWriters(ensemble.start());
+        PreparedFiles.removeSnapshotOfStart(victim);
         try (StockClient client = StockClient.connect(victim)) {
             for (int i = 0; i < 8; i++) {
                 client.create("/large-" + i, new byte[1_000_000]);
@@ -150,6 +167,7 @@ final class OneServerTest extends OnTestbed {
         ensemble.allExcept(victim).forEach(Member::start);
         ensemble.awaitServing();
         Writers writers = startWriters(ensemble.start());
+        PreparedFiles.removeSnapshotOfStart(victim);
         damageAndRestart(victim, victim.data(), fault, writers);
         assertFilesAreWhole(victim, finish(writers, ensemble));
     }
@@ -161,6 +179,7 @@ final class OneServerTest extends OnTestbed {
         Ensemble ensemble = files.ensemble(testbed, ALL_QUORATE, Map.of()).start();
         Writers writers = startWriters(ensemble);
         Member victim = ensemble.inRole(Mode.FOLLOWER);
+        PreparedFiles.removeSnapshotOfStart(victim);
         damageAndRestart(victim, victim.data(), new FileFault(Harm.FLIPPED_BIT, Target.OLDER_LOG), writers);
         TreeImage image = finish(writers, ensemble);
         victim.stop();

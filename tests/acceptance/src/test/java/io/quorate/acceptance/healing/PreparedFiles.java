@@ -54,6 +54,23 @@ final class PreparedFiles {
         return ensemble;
     }
 
+    /// For a running server.
+    static void removeSnapshotOfStart(Member member) {
+        Path _ = awaitSnapshotOfStart(member);
+        removeNewSnapshots(member);
+    }
+
+    /// A server takes a snapshot at its start, and as a new leader. Without those, every file is needed again.
+    static void removeNewSnapshots(Member member) {
+        member.data().snapshots().stream().skip(1).forEach(DataFiles::remove);
+    }
+
+    static Path awaitSnapshotOfStart(Member member) {
+        Eventually.holds(
+                member + " has taken a snapshot", () -> member.data().snapshots().size() > 1);
+        return member.data().snapshots().getLast();
+    }
+
     /// Gives a stopped server a `dataLogDir`, and returns it.
     static DataFiles separateLog(Member member) throws IOException {
         var log = new DataFiles(member.directory().resolve("log"));

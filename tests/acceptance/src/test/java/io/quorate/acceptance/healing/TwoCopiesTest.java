@@ -142,6 +142,7 @@ final class TwoCopiesTest extends OnTestbed {
         TreeImage image = Agreement.assertSameTrees(ensemble);
         // After a kill, a log that has lost only its last second looks like one that is complete.
         ensemble.stop();
+        ensemble.members().forEach(PreparedFiles::removeNewSnapshots);
         return image;
     }
 

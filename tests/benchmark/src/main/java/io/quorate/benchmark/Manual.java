@@ -78,8 +78,10 @@ final class Manual {
             }
             files.put(file, generated.appendTail(text).toString());
         }
-        files.put(root.resolve("docs/pictures").resolve(Page.PICTURE), BarChart.svg(summary));
-        files.put(root.resolve("tests/benchmark/results.md"), new Page(runs, null).all());
+        String chart = BarChart.svg(summary);
+        if (!chart.isEmpty()) {
+            files.put(root.resolve("docs/pictures").resolve(Page.PICTURE), chart);
+        }
         return files;
     }
 

@@ -17,7 +17,7 @@ final class Page {
     private final Summary summary;
     private final @Nullable RunResult earlier;
 
-    Page(List<RunResult> runs, @Nullable RunResult earlier) {
+    private Page(List<RunResult> runs, @Nullable RunResult earlier) {
         this.runs = runs;
         this.summary = Summary.merged(runs);
         this.earlier = earlier;
@@ -64,7 +64,7 @@ final class Page {
         return text.toString();
     }
 
-    String all() {
+    private String all() {
         var text = new StringBuilder("""
                 # All figures of the benchmark
 

@@ -60,6 +60,15 @@ final class ManualTest {
     }
 
     @Test
+    void theManualHasThePublishedFigures() throws IOException {
+        for (Map.Entry<Path, String> file : new Manual(Path.of("../..")).files().entrySet()) {
+            assertThat(Files.readString(file.getKey()))
+                    .as("%s; update it with ./quorate bench --publish", file.getKey())
+                    .isEqualTo(file.getValue());
+        }
+    }
+
+    @Test
     void aTableWithoutFiguresChangesNoDocument(@TempDir Path root) throws IOException {
         Manual manual = checkout(root, "<!-- figures: Lock -->\n| old |\n");
 

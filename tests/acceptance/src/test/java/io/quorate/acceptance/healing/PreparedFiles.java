@@ -67,7 +67,8 @@ final class PreparedFiles {
 
     static Path awaitSnapshotOfStart(Member member) {
         Eventually.holds(
-                member + " has taken a snapshot", () -> member.data().snapshots().size() > 1);
+                member + " has taken a snapshot",
+                () -> member.data().snapshots().size() > 1);
         return member.data().snapshots().getLast();
     }
 

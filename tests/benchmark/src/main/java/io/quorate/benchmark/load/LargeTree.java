@@ -87,7 +87,8 @@ public final class LargeTree {
 
     /// Creates the znodes from `first` to `end`, exclusive.
     private static RequestSource fill(int first, int end) {
-        return new Numbered(createOf(0), new byte[0], Integer.BYTES + path(0).length(), end - first, sent -> first + sent);
+        return new Numbered(
+                createOf(0), new byte[0], Integer.BYTES + path(0).length(), end - first, sent -> first + sent);
     }
 
     /// Endless getData requests for random znodes.

@@ -290,6 +290,8 @@ server_options() {
     tuning+=(-XX:InlineSmallCode=1000 -XX:LoopUnrollLimit=0 -XX:-UseSuperWord -XX:-PartialPeelLoop -XX:-LoopUnswitching
       -XX:-RangeCheckElimination)
   fi
+  # By default, a thread looks for unused monitors four times a second. A server has hardly any.
+  tuning+=(-XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=10000)
   # Starts JMX when it is first used. Not with agents, whose class loaders may not find the class.
   case " $* ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
     *-javaagent:* | *-agentlib:* | *-agentpath:* | *" @"*) ;;

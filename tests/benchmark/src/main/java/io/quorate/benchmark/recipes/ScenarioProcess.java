@@ -49,8 +49,12 @@ public final class ScenarioProcess implements AutoCloseable {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(OPTIONS);
-        // A registry's heap holds the views of all consumers. Locks and crowds have several processes.
-        String heap = List.of("lock", "crowd").contains(scenario.getFirst()) ? "256m" : "2g";
+        // A registry's heap holds the views of all consumers, and a lock's the buffers of a thousand sessions.
+        String heap = switch (scenario.getFirst()) {
+            case "crowd" -> "256m";
+            case "lock" -> "1g";
+            default -> "2g";
+        };
         command.addAll(List.of("-Xms" + heap, "-Xmx" + heap));
         Stream.of(System.getenv().getOrDefault("CLIENT_JVMFLAGS", "").split("\\s+", -1))
                 .filter(flag -> !flag.isEmpty())

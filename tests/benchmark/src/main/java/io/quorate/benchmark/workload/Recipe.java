@@ -40,7 +40,7 @@ public record Recipe(Kind kind, Library onQuorate) implements Workload {
     private static final int WARM_UP_FACTOR = 4;
 
     /// The JVM optimizes a method after up to 15,000 calls, and a lock may be handed over only 150 times per second.
-    private static final int LOCK_WARM_UP_FACTOR = 15;
+    private static final int LOCK_WARM_UP_FACTOR = 22;
 
     /// In a pause, the servers get their first pings and delete the lock's container, so the JVMs compile again.
     private static final Duration ROUND_WARM_UP = Duration.ofSeconds(4);

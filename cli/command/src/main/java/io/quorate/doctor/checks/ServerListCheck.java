@@ -114,7 +114,7 @@ public final class ServerListCheck {
     /// With reconfiguration, the ensemble overwrites lists that were edited by hand.
     static String howToChange(ConfiguredServer configured) {
         return configured.sets("reconfigEnabled", "true")
-                ? "Use reconfig, and do not edit the server.N lines: see docs/ensemble.md."
+                ? "Use reconfig, and do not edit the server.N lines: see docs/lifecycle.md."
                 : "Add or remove only one server.N line at a time, and then restart the servers one by one: see"
                         + " docs/lifecycle.md.";
     }

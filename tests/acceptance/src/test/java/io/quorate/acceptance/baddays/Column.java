@@ -50,7 +50,7 @@ enum Column {
     }
 
     /// By how much chance can make two runs of one system differ. A fault hits one server, so a count can differ by
-    /// those clients of one server for which chance decides. `docs/failover.md` has the resulting numbers.
+    /// those clients of one server for which chance decides. `docs/bad-days.md` has the resulting numbers.
     double tolerance(Schedule schedule) {
         int writers = Client.countAtOneServer(client -> client.writes() && schedule.canDisconnect(client));
         return switch (this) {

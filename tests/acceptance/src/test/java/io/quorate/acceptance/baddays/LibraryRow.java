@@ -115,6 +115,6 @@ record LibraryRow(
                 + Row.line("day", titles.stream())
                 + Row.line("---", titles.stream().map(_ -> "---"))
                 + rows.stream().map(LibraryRow::line).collect(joining())
-                + "\nIn bold cells, the coordinator is worse than Curator; see docs/failover.md.\n";
+                + "\nIn bold cells, the coordinator is worse than Curator; see docs/bad-days.md.\n";
     }
 }

@@ -41,7 +41,7 @@ record Row(Schedule schedule, Map<Flavor, Result> results) {
                 + line("faults", columns.stream().map(column -> column.title))
                 + line("---", columns.stream().map(_ -> "---"))
                 + rows.stream().map(Row::line).collect(joining())
-                + "\nIn bold cells, Quorate is worse by more than the tolerance; see docs/failover.md.\n";
+                + "\nIn bold cells, Quorate is worse by more than the tolerance; see docs/bad-days.md.\n";
     }
 
     static String line(String first, Stream<String> cells) {

@@ -49,7 +49,7 @@ final class Page {
 
     private static final String ONLY_CLIENTS = "the client library raises these errors, not the server";
     private static final String EXTENSION =
-            "an [operation of ClickHouse Keeper](decisions/extension-operations.md). Quorate needs "
+            "an [operation of ClickHouse Keeper](extensions.md#operations-of-clickhouse-keeper). Quorate needs "
                     + "`extensionOperations=true`";
     private static final String NO_SASL = "works with Quorate if you [configure SASL](security.md#sasl-for-clients)";
 

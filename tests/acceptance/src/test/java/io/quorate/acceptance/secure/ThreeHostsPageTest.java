@@ -33,7 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/// Types the commands of docs/three-hosts.md. The host `zkN` is the address 127.0.0.N and a directory of that name.
+/// Types the commands of docs/three-hosts.md, and those that add a host. The host `zkN` is the address 127.0.0.N and a
+/// directory of that name.
 @Tag("long")
 @EnabledOnOs(OS.LINUX)
 final class ThreeHostsPageTest extends OnTestbed {
@@ -113,7 +114,10 @@ final class ThreeHostsPageTest extends OnTestbed {
     @Test
     void thePageLeadsFromNothingToARenewedAndChangedEnsemble() throws Exception {
         String page = Files.readString(Archive.CHECKOUT.resolve("docs/three-hosts.md"));
-        BLOCK.matcher(page.substring(0, page.indexOf("## With an archive")))
+        String addHost = Files.readString(Archive.CHECKOUT.resolve("docs/lifecycle.md"))
+                .split("\n## Add a host\n", -1)[1]
+                .split("\n## ", -1)[0];
+        BLOCK.matcher(page.substring(0, page.indexOf("## With an archive")) + addHost)
                 .results()
                 .forEach(block -> blocks.add(block.group()));
         for (int id = 1; id <= 4; id++) {

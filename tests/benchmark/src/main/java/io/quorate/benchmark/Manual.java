@@ -32,7 +32,8 @@ final class Manual {
             new Overview.Line("", "recipe-lock-curator", Quantity.OPERATIONS),
             new Overview.Line("", Overview.WRITES, Quantity.OPERATIONS),
             new Overview.Line("", Overview.READS, Quantity.OPERATIONS),
-            new Overview.Line("", "failover-killed", Quantity.CUT_OFF));
+            new Overview.Line("", "failover-killed", Quantity.CUT_OFF),
+            new Overview.Line("", "memory-filled-1000000", Quantity.RESIDENT));
 
     private final Path root;
     private final List<RunResult> runs = new ArrayList<>();

@@ -69,7 +69,7 @@ final class Page {
                 # All figures of the benchmark
 
                 Medians of the rounds; ratios with the smallest and the largest round in brackets. The main figures are in
-                [performance.md](../../docs/performance.md), the method in [benchmark.md](../../docs/benchmark.md).
+                [performance.md](performance.md). The manual's page `docs/benchmark.md` has the method.
 
                 `set`, `get` and `create` work with 100 bytes of data unless the name has a size. The floor is a minimal server that only
                 replies.

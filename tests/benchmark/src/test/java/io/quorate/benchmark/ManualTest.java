@@ -2,6 +2,7 @@ package io.quorate.benchmark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.quorate.benchmark.workload.Outcome;
 import io.quorate.benchmark.workload.Quantity;
@@ -11,6 +12,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +26,7 @@ final class ManualTest {
             | 写 | 1 | 1 |
             | 读 | 1 | 1 |
             | 断连 | 1 | 1 |
+            | 内存 | 1 | 1 |
 
             Text that costs $1.
             """;
@@ -66,6 +70,25 @@ final class ManualTest {
                     .as("%s; update it with ./quorate bench --publish", file.getKey())
                     .isEqualTo(file.getValue());
         }
+    }
+
+    @Test
+    void thePublishedFiguresOfARowDivideToItsRatio() throws IOException {
+        List<MatchResult> rows = Pattern.compile("\\| ([0-9,.]+) \\| ([0-9,.]+) \\| ([0-9.]+) \\([0-9.]+ to .*")
+                .matcher(Files.readString(Path.of("../../docs/performance.md")))
+                .results()
+                .toList();
+
+        assertThat(rows)
+                .isNotEmpty()
+                .allSatisfy(row -> assertThat(number(row, 1) / number(row, 2))
+                        .as("%s; measure this row again, with more rounds", row.group())
+                        // A run accepts 5 %, and the figures are rounded.
+                        .isCloseTo(number(row, 3), withinPercentage(6)));
+    }
+
+    private static double number(MatchResult row, int column) {
+        return Double.parseDouble(row.group(column).replace(",", ""));
     }
 
     @Test

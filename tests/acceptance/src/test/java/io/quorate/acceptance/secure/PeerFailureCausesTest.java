@@ -19,7 +19,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A failure between two servers names its cause: once in the log, in `not_serving`, and in the doctor's output.
@@ -69,10 +68,14 @@ final class PeerFailureCausesTest extends OnTestbed {
     }
 
     /// The server with the smaller id needs its password only to follow.
-    @Test
-    void aServerThatCannotLogInToTheWinnerLeadsInstead() throws IOException {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 800})
+    void aServerThatCannotLogInToTheWinnerLeadsInstead(int leaderTimeoutMillis) throws IOException {
         var peers = NamedPeers.of(testbed, QuorumSasl.REQUIRED, QUORATE, QUORATE);
         Member member = QuorumSasl.configure(peers.ensemble()).member(1);
+        for (Member each : peers.ensemble().members()) {
+            each.configure("leaderTimeoutMillis=" + leaderTimeoutMillis);
+        }
         member.configure("quorum.auth.learner.saslLoginContext=Stranger");
         peers.ensemble().members().forEach(Member::start);
 
@@ -81,26 +84,38 @@ final class PeerFailureCausesTest extends OnTestbed {
                 .hasSize(1);
     }
 
-    /// Without a leader timeout, server 2 wins each election, although server 1 cannot join it.
-    @ParameterizedTest
-    @CsvSource({"1, the quorum port of server 2, 0", "2, server 1, 800"})
-    void aWrongPasswordIsNamed(int id, String peer, int leaderTimeoutMillis) throws IOException {
+    @Test
+    void aWrongPasswordForTheQuorumPortIsNamed() throws IOException {
+        var peers = NamedPeers.of(testbed, QuorumSasl.REQUIRED, QUORATE, QUORATE, QUORATE);
+        Member member = QuorumSasl.configure(peers.ensemble()).member(1);
+        member.configure("quorum.auth.learner.saslLoginContext=Stranger");
+        Member leader = peers.ensemble().member(3);
+        leader.start();
+        peers.ensemble().member(2).start();
+        Eventually.holds("server 3 leads", () -> leader.is(Mode.LEADER));
+        member.start();
+
+        assertNamed(peers, member, "The SASL login with the quorum port of server 3 fails");
+        assertThat(NamedPeers.warnings(leader, "Mismatched response"))
+                .as("one warning for each port")
+                .hasSizeBetween(1, 2);
+    }
+
+    @Test
+    void aWrongPasswordForTheElectionPortIsNamedOnBothServers() throws IOException {
         var peers = NamedPeers.of(testbed, QuorumSasl.REQUIRED, QUORATE, QUORATE);
-        Member member = QuorumSasl.configure(peers.ensemble()).member(id);
-        for (Member each : peers.ensemble().members()) {
-            each.configure("leaderTimeoutMillis=" + leaderTimeoutMillis);
-        }
+        Member member = QuorumSasl.configure(peers.ensemble()).member(2);
+        Member rejecting = peers.ensemble().member(1);
         member.configure("quorum.auth.learner.saslLoginContext=Stranger");
         peers.ensemble().members().forEach(Member::start);
 
-        assertNamed(peers, member, "The SASL login with " + peer + " fails");
-        assertThat(NamedPeers.warnings(peers.ensemble().member(3 - id), "Mismatched response"))
+        assertNamed(peers, member, "The SASL login with server 1 fails");
+        assertThat(NamedPeers.warnings(rejecting, "Mismatched response"))
                 .as("one warning for each port")
                 .hasSizeBetween(1, 2);
         Eventually.passes(
                 "the rejecting server names the cause too",
-                () -> assertThat(peers.ensemble().member(3 - id).ask(ConditionJson.WORD))
-                        .contains("not_serving", "Mismatched response"));
+                () -> assertThat(rejecting.ask(ConditionJson.WORD)).contains("not_serving", "Mismatched response"));
     }
 
     @ParameterizedTest

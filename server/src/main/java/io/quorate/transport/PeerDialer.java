@@ -6,9 +6,11 @@ import io.netty.util.concurrent.Future;
 import io.quorate.transport.sasl.PeerAuthentication;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -46,6 +48,9 @@ public final class PeerDialer {
     private final Consumer<PeerFailure> onFailed;
     private final List<Channel> inFlight = new ArrayList<>();
     private final List<TcpConnect> connects = new ArrayList<>();
+    private final Queue<Runnable> awaitingTurn = new ArrayDeque<>();
+    private boolean takesTurns;
+    private @Nullable Channel hasTurn;
     private @Nullable PeerFailure lastFailure;
     private Function<String, CompletableFuture<InetAddress>> names = HostNames.SYSTEM::lookUp;
     private int addressesLeft;
@@ -74,6 +79,12 @@ public final class PeerDialer {
     /// Replaces {@link HostNames#lookUp}. It is asked again for each attempt.
     public void resolveWith(Function<String, CompletableFuture<InetAddress>> other) {
         names = other;
+    }
+
+    /// Lets one connection at a time run the last setup step. This is for a peer that keeps the last connection that
+    /// completes the step, while this side keeps the first: each would close the other's choice.
+    public void takeTurnsInLastStep() {
+        takesTurns = true;
     }
 
     /// Starts connecting. Must run on the event loop.
@@ -143,11 +154,37 @@ public final class PeerDialer {
             attemptFinished(last, channel, address, attempt);
             return;
         }
+        if (takesTurns && next == setupSteps.size() - 1 && !takeTurn(channel)) {
+            awaitingTurn.add(() -> runNextStep(last, channel, address, attempt, next));
+            return;
+        }
         Future<?> following = setupSteps.get(next).begin(channel, address);
         if (following == null) {
             runNextStep(last, channel, address, attempt, next + 1);
         } else {
             var unused = following.addListener(done -> runNextStep(done, channel, address, attempt, next + 1));
+        }
+    }
+
+    private boolean takeTurn(Channel channel) {
+        if (hasTurn != null) {
+            return false;
+        }
+        hasTurn = channel;
+        if (addressesLeft > 1) {
+            // A proxy may accept a connection and stay silent.
+            var unused = loop.schedule(() -> endTurn(channel), remainingMillis() / 2, TimeUnit.MILLISECONDS);
+        }
+        return true;
+    }
+
+    private void endTurn(Channel channel) {
+        if (channel.equals(hasTurn) && !done) {
+            hasTurn = null;
+            Runnable next = awaitingTurn.poll();
+            if (next != null) {
+                next.run();
+            }
         }
     }
 
@@ -157,6 +194,7 @@ public final class PeerDialer {
         if (!result.isSuccess()) {
             var unused = channel.close();
             retry(address, attempt, PeerFailure.of(result.cause()));
+            endTurn(channel);
         } else if (done) {
             var unused = channel.close();
         } else {

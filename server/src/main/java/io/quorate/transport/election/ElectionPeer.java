@@ -355,6 +355,7 @@ final class ElectionPeer {
                 this::onConnected,
                 reason -> onDialFailed(addresses, reason));
         dialer.resolveWith(known::lookUp);
+        dialer.takeTurnsInLastStep();
         dialer.start(addresses);
     }
 

@@ -25,6 +25,7 @@ final class PeerAddresses {
     /// missed the reconfiguration.
     private final LinkedHashSet<InetSocketAddress> former = new LinkedHashSet<>();
 
+    private List<InetSocketAddress> lastDialed = List.of();
     private int dials;
     private long neededUntilNanos = System.nanoTime();
 
@@ -40,7 +41,8 @@ final class PeerAddresses {
         }
         boolean hasMoved = !configured.containsAll(before);
         if (hasMoved) {
-            onHello(List.of());
+            inHello = List.of();
+            dials = 0;
         }
         return hasMoved;
     }
@@ -49,21 +51,32 @@ final class PeerAddresses {
         return !configured.isEmpty();
     }
 
+    /// A peer repeats its hello faster than a dial times out. Behind NAT, the hello has an address that leads nowhere,
+    /// so a repetition must not keep the configured address from its turn.
     void onHello(List<InetSocketAddress> addresses) {
-        inHello = addresses;
-        dials = 0;
+        if (!addresses.equals(inHello)) {
+            inHello = addresses;
+            dials = 0;
+        }
     }
 
+    /// The next dial begins with the addresses that have worked.
     void onAnswer() {
         former.clear();
+        dials = Math.max(0, candidates().indexOf(lastDialed));
     }
 
     /// The addresses in the peer's hello are newer than the configuration, but may be unreachable from here.
     List<InetSocketAddress> next() {
-        List<List<InetSocketAddress>> candidates = Stream.of(inHello, configured, List.copyOf(former))
+        List<List<InetSocketAddress>> candidates = candidates();
+        lastDialed = candidates.get(Math.floorMod(dials++, candidates.size()));
+        return lastDialed;
+    }
+
+    private List<List<InetSocketAddress>> candidates() {
+        return Stream.of(inHello, configured, List.copyOf(former))
                 .filter(candidate -> !candidate.isEmpty())
                 .toList();
-        return candidates.get(Math.floorMod(dials++, candidates.size()));
     }
 
     void markNeeded() {

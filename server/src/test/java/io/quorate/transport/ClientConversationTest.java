@@ -1,6 +1,7 @@
 package io.quorate.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.CapturedLog;
 import io.quorate.harness.Eventually;
@@ -123,6 +124,41 @@ final class ClientConversationTest extends ClientPortFixture {
         assertThat(client.isClosedSilently()).isTrue();
         client.close();
         assertThat(mailbox.nextOf(Event.ClientDisconnected.class).connection()).isEqualTo(client.id);
+    }
+
+    /// The client would go on reading, and believe in its session meanwhile.
+    @Test
+    void theEndOfServiceDropsABacklog() throws Exception {
+        start(TestLimits.of());
+        Session client = session();
+        for (int xid = 1; xid <= 16; xid++) {
+            listener.send(client.id, data(xid, new byte[1 << 20]));
+        }
+        listener.closeConnection(client.id, DisconnectReason.NOT_SERVING, "");
+        listener.flush();
+
+        mailbox.nextOf(Event.ClientDisconnected.class);
+
+        assertThatThrownBy(client::readToTheEnd).hasMessageContaining("reset");
+    }
+
+    @Test
+    void aSilentConnectionIsClosedUnlessALimitHoldsItBack() throws Exception {
+        start(TestLimits.perConnection(1));
+        var brief = new ServerMessage.Handshake(new ConnectResponse(100, new SessionId(1), new byte[16], true, false));
+        RawClient heldBack = connect();
+        heldBack.send(RawClient.handshake(), RawClient.request(1, PING), RawClient.request(2, PING));
+        send(mailbox.next(Event.ClientHandshake.class).connection(), brief);
+        assertThat(nextRequest().xid()).isEqualTo(1);
+        RawClient silent = connect();
+        silent.send(RawClient.handshake());
+        ConnectionId connection = mailbox.next(Event.ClientHandshake.class).connection();
+
+        send(connection, brief);
+
+        assertThat(mailbox.next(Event.ClientDisconnected.class).connection()).isEqualTo(connection);
+        assertThat(heldBack.readFrame()).isNotEmpty();
+        assertThat(heldBack.isEndedWithin(200)).isFalse();
     }
 
     @Test

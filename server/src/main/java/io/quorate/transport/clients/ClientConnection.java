@@ -9,7 +9,6 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
-import io.netty.util.concurrent.Future;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
@@ -29,7 +28,6 @@ import io.quorate.transport.clients.statistics.SlowRequest;
 import io.quorate.transport.tls.Encryption;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// One client connection. All methods run on the channel's event loop, unless noted otherwise.
@@ -64,6 +62,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private final Outbox outbox;
     private final ConnectionLimits limits;
     private final ConnectionAccount account;
+    private final SilenceTimer silence;
     private @Nullable ReadPause pause;
     private @Nullable BlockedOutput blocked;
 
@@ -81,8 +80,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     /// Whether the connection closes once the outbox is empty.
     private boolean closeWhenFlushed;
-    /// The timeout for the first frame; canceled when that frame arrives.
-    private @Nullable Future<?> deadline;
+
     private volatile SessionId session = SessionId.NONE;
     private volatile int timeoutMillis;
 
@@ -103,6 +101,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         outbox = new Outbox(channel, listener.waitingOutput());
         limits = new ConnectionLimits(listener.requestThrottle());
         account = new ConnectionAccount(listener.accounts());
+        silence = new SilenceTimer(channel, this::close);
     }
 
     // ---- on the replica thread
@@ -134,15 +133,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-        int millis = listener.settings().connections().sessionlessTimeoutMillis();
-        deadline = channel.eventLoop()
-                .schedule(
-                        () -> close(
-                                CloseReason.SILENCE,
-                                "a complete handshake was expected within " + millis
-                                        + " ms (nio.sessionlessCnxnTimeout)"),
-                        millis,
-                        TimeUnit.MILLISECONDS);
+        silence.awaitFirstMessage(listener.settings().connections().sessionlessTimeoutMillis());
     }
 
     @Override
@@ -153,16 +144,17 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         incoming.add(bytes);
+        silence.onSignOfLife();
         if (pause != null) {
             pause.onInput();
         }
         if (!channel.isWritable()) {
-            onSignOfLife();
+            renewSession();
         }
         proceed();
     }
 
-    private void onSignOfLife() {
+    private void renewSession() {
         if (phase == Phase.OPEN && blocked().onSignOfLife(timeoutMillis)) {
             listener.inbox().post(new Event.ClientActive(id));
         }
@@ -177,7 +169,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         if (channel.isWritable()) {
             blocked().onProgress();
-            onSignOfLife();
+            silence.onSignOfLife();
+            renewSession();
         }
         proceed();
     }
@@ -310,7 +303,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         phase = Phase.AWAITING_SESSION;
         handshakeDispatched = true;
         account.rename(ClientNames.ofAddress(address()), 0);
-        cancelDeadline();
+        silence.stop();
     }
 
     /// Records a request as outstanding. The caller adds it to the {@link RequestBatch}.
@@ -345,7 +338,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /// A four-letter word has arrived; {@link #sendWordReply} will be called.
     void awaitWord() {
         phase = Phase.WORD;
-        cancelDeadline();
+        silence.stop();
     }
 
     /// Thread-safe.
@@ -399,6 +392,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         if (ending != null) {
             recordClose(CloseReason.of(ending), delivered.detail());
             beginClose();
+            if (ending != DisconnectReason.CLOSED_BY_CLIENT && !draining) {
+                GracefulClose.resetUnlessFlushed(channel, () -> outbox.waitingBytes() == 0);
+            }
         }
         outbox.updateTotal();
         listener.requestThrottle().wake();
@@ -441,6 +437,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
                 account.setTimeout(timeoutMillis);
                 if (phase == Phase.AWAITING_SESSION) {
                     phase = Phase.OPEN;
+                    silence.onSession(timeoutMillis);
                 }
                 Zxid zxid = traffic.lastZxid();
                 onReply(new ServerMessage.Reply(0, zxid, ErrorCode.OK, new Response.Empty()), repliedNanos, nowNanos);
@@ -491,7 +488,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private void beginClose() {
         phase = Phase.CLOSING;
         closeWhenFlushed = true;
-        cancelDeadline();
+        silence.stop();
         incoming.discard();
         GracefulClose.startTimeout(channel);
     }
@@ -525,7 +522,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     void closed() {
         onClosedByClient();
         phase = Phase.CLOSING;
-        cancelDeadline();
+        silence.stop();
         incoming.discard();
         closeWhenFlushed = false;
         outbox.discard();
@@ -549,13 +546,6 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         limits.release(abandoned);
         listener.inFlight().addAndGet(-abandoned.length);
         listener.requestThrottle().wake();
-    }
-
-    private void cancelDeadline() {
-        if (deadline != null) {
-            deadline.cancel(false);
-            deadline = null;
-        }
     }
 
     // ---- accessors, for any thread

@@ -5,8 +5,10 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.util.concurrent.Future;
+import io.quorate.transport.EventLoops;
 import io.quorate.transport.tls.Encryption;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /// Closes a connection so that the peer can read all output. An immediate close with unread input makes the
 /// kernel send a reset, which can overtake the last reply.
@@ -17,7 +19,22 @@ final class GracefulClose {
     /// The time limit for the peer to close its side after that.
     private static final int LINGER_MILLIS = 1_000;
 
+    /// Far below the time that the confirmation of sessions allows for a message.
+    private static final int URGENT_FLUSH_MILLIS = 50;
+
     private GracefulClose() {}
+
+    /// For a session that this server no longer renews. While replies arrive, its client believes that it holds its
+    /// locks. So a backlog is dropped, also the part in the kernel.
+    static void resetUnlessFlushed(SocketChannel channel, BooleanSupplier isFlushed) {
+        EventLoops.schedule(channel.eventLoop(), TimeUnit.MILLISECONDS.toNanos(URGENT_FLUSH_MILLIS), () -> {
+            if (channel.isOpen() && !isFlushed.getAsBoolean()) {
+                channel.config().setSoLinger(0);
+                // From the first handler, as TLS would wait to send its close_notify.
+                var unused = channel.pipeline().firstContext().close();
+            }
+        });
+    }
 
     /// Starts the timeout within which {@link #close} must complete.
     static void startTimeout(SocketChannel channel) {

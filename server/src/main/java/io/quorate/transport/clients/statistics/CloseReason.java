@@ -15,6 +15,7 @@ public enum CloseReason {
     BAD_HANDSHAKE("an invalid handshake"),
     BAD_REQUEST("a malformed request"),
     SILENCE("a handshake timeout"),
+    ABANDONED("a client that was silent beyond its session timeout"),
     TOO_MANY_FROM_ADDRESS(
             "too many connections from one address",
             "Check whether the client leaks connections, or raise maxClientCnxns"),

@@ -10,6 +10,7 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
+import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.Stalls;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Variants;
@@ -21,6 +22,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.CreateMode;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -71,6 +74,23 @@ final class SessionMovesTest extends OnTestbed {
         writer.pause();
         client.assertOwns(path);
         assertThat(Agreement.assertSameTrees(ensemble).znodes()).containsKey(path);
+    }
+
+    /// A firewall has forgotten the old connection, so the server gets no reset.
+    @Test
+    @Tag("long")
+    void theOldConnectionOfAMovedSessionIsClosed() throws Exception {
+        Ensemble ensemble = testbed.ensemble(3, Map.of()).start();
+        RawSession old = testbed.closing(new RawSession(ensemble.member(1), 6000));
+        RawSession moved = testbed.closing(old.resumeAt(ensemble.member(2)));
+
+        Eventually.holds("the old connection is closed", () -> {
+            moved.ping();
+            return ensemble.member(1).metric("zk_connections_closed_abandoned") == 1;
+        });
+
+        assertThat(old.isClosed()).isTrue();
+        moved.createEphemeral("/mine");
     }
 
     private static void move(Worker writer, TcpProxy from, TcpProxy to) {

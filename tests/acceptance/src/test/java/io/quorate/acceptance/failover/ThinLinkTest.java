@@ -8,6 +8,7 @@ import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.secure.QuorumSasl;
 import io.quorate.acceptance.secure.QuorumTls;
+import io.quorate.harness.Eventually;
 import io.quorate.harness.TcpProxy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,6 +52,28 @@ final class ThinLinkTest extends OnTestbed {
         assertThat(holders)
                 .allSatisfy(holder -> assertThat(holder.events().states()).containsExactly(KeeperState.SyncConnected));
         assertThat(leader.metric("zk_learners")).isEqualTo(2);
+    }
+
+    @Test
+    void aBacklogOfRepliesDoesNotHideThatTheServerIsCutOff() throws Exception {
+        Ensemble ensemble = testbed.proxiedEnsemble(3, Map.of()).startLedBy(3);
+        Member server = ensemble.member(1);
+        StockClient other = testbed.connect(ensemble.member(3));
+        other.create("/large", new byte[300_000]);
+        TcpProxy link = testbed.closing(TcpProxy.to(server.clientPort()));
+        link.useSmallBuffers();
+        StockClient holder = testbed.closing(StockClient.connect(link.address(), 12_000));
+        holder.create("/lock", CreateMode.EPHEMERAL);
+        link.throttle(300_000);
+        // Only requests that are read before the cut get replies, so they must be many.
+        for (int i = 0; i < 2000; i++) {
+            holder.zk().getData("/large", false, (_, _, _, _, _) -> {}, null);
+        }
+
+        ensemble.proxies().isolate(server);
+
+        Eventually.holds("the lock is free", () -> other.zk().exists("/lock", false) == null);
+        assertThat(holder.events().states()).contains(KeeperState.Disconnected);
     }
 
     @Test

@@ -28,6 +28,11 @@ public interface Disk {
         return 0;
     }
 
+    /// Whether the file has another name, as in a backup by hard links.
+    default boolean isShared(Path file) throws IOException {
+        return false;
+    }
+
     /// How much more can be written in `directory`; {@link Long#MAX_VALUE} if that is not known.
     default long freeBytes(Path directory) {
         return Long.MAX_VALUE;

@@ -41,6 +41,11 @@ public abstract class ForwardingDisk implements Disk {
     }
 
     @Override
+    public boolean isShared(Path file) throws IOException {
+        return disk.isShared(file);
+    }
+
+    @Override
     public long freeBytes(Path directory) {
         return disk.freeBytes(directory);
     }

@@ -87,17 +87,25 @@ public final class RealDisk implements Disk {
 
     @Override
     public long inode(Path file) throws IOException {
-        boolean isUnix = file.getFileSystem().supportedFileAttributeViews().contains("unix");
-        Map<String, Object> attributes =
-                isUnix ? Files.readAttributes(file, "unix:ino,nlink,creationTime,lastModifiedTime") : Map.of();
+        Map<String, Object> attributes = unixAttributes(file, "ino,creationTime,lastModifiedTime");
         boolean isCopy = attributes.get("creationTime") instanceof FileTime created
                 && attributes.get("lastModifiedTime") instanceof FileTime modified
                 && created.compareTo(modified) > 0;
-        if (isCopy || (attributes.get("nlink") instanceof Integer names && names > 1)) {
-            // A copy may have got the inode of its deleted original, and a backup by hard links shares the inode.
+        if (isCopy) {
+            // A copy may have got the inode of its deleted original.
             return ThreadLocalRandom.current().nextLong();
         }
         return attributes.get("ino") instanceof Long inode ? inode : 0;
+    }
+
+    @Override
+    public boolean isShared(Path file) throws IOException {
+        return unixAttributes(file, "nlink").get("nlink") instanceof Integer names && names > 1;
+    }
+
+    private static Map<String, Object> unixAttributes(Path file, String names) throws IOException {
+        boolean isUnix = file.getFileSystem().supportedFileAttributeViews().contains("unix");
+        return isUnix ? Files.readAttributes(file, "unix:" + names) : Map.of();
     }
 
     @Override

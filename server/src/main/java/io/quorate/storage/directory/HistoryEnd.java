@@ -89,6 +89,11 @@ public final class HistoryEnd {
         }
         try {
             boolean isNew = !disk.exists(path);
+            if (!isNew && disk.isShared(path)) {
+                // A backup by hard links must keep the zxid that fits its logs.
+                disk.delete(path);
+                isNew = true;
+            }
             try (Disk.Output output = isNew ? disk.create(path) : disk.open(path, 0)) {
                 HexFormat hex = HexFormat.of();
                 String line = hex.toHexDigits(zxid.value()) + " " + hex.toHexDigits(disk.inode(path)) + "\n";

@@ -4,14 +4,19 @@ import io.quorate.command.CommandException;
 import io.quorate.runtime.configuration.ConfigText;
 import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.zab.quorum.ConfigLines;
+import io.quorate.zab.quorum.MalformedConfigException;
+import io.quorate.zab.quorum.Member;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /// A server's configuration file. The user provides it, or it is written from variables. Then its first line has a
@@ -87,15 +92,36 @@ record ConfigFile(Container container, String path) {
     void writeSettings(Map<String, String> keys) throws IOException {
         String header = header(linesOf(keys));
         if (!text().startsWith(header)) {
+            Map<String, String> former = read();
+            Predicate<String> isKept = key -> namesMembers(key) && !isPortOutsideLines(key, keys, former);
             Map<String, String> merged = new LinkedHashMap<>(keys);
-            merged.keySet().removeIf(ConfigFile::namesMembers);
-            read().forEach((key, value) -> {
-                if (namesMembers(key)) {
+            merged.keySet().removeIf(isKept);
+            former.forEach((key, value) -> {
+                if (isKept.test(key)) {
                     merged.put(key, value);
                 }
             });
             replace(path, header + linesOf(merged));
             replace(path + SETTINGS_SUFFIX, settingsChecksum());
+        }
+    }
+
+    /// The server moves a port between this file and the member list. A port that no list names is a plain setting.
+    private boolean isPortOutsideLines(String key, Map<String, String> keys, Map<String, String> former) {
+        if (!key.startsWith("clientPort") && !key.startsWith("secureClientPort")) {
+            return false;
+        }
+        try {
+            Path dynamic = container.file(former.getOrDefault("dynamicConfigFile", ""));
+            return Stream.of(
+                            ConfigLines.of(keys),
+                            ConfigLines.of(ConfigText.read(dynamic).entries()))
+                    .flatMap(config -> config.members().values().stream())
+                    .map(key.startsWith("secure") ? Member::secureClientAddress : Member::clientAddress)
+                    .allMatch(Objects::isNull);
+        } catch (InvalidConfigException | MalformedConfigException ignored) {
+            // The server reports that.
+            return false;
         }
     }
 

@@ -135,6 +135,22 @@ final class TranslationTest {
     }
 
     @Test
+    void aPortThatNoMemberLineNamesFollowsTheVariables() throws Exception {
+        String extra = "ZOO_CFG_EXTRA=reconfigEnabled=true";
+        container.set("ZOO_SERVERS=server.1=a:2888:3888;2181", extra).start("official");
+        Path file = container.file("/conf/zoo.cfg");
+        Files.writeString(file, Files.readString(file).replaceAll("server\\.1=.*", "dynamicConfigFile=/conf/members"));
+        Files.writeString(container.file("/conf/members"), "server.1=a:2888:3888:participant;0.0.0.0:2182\n");
+
+        assertThat(container
+                        .set(extra + " secureClientPort=2281 clientPort=2181")
+                        .start("official"))
+                .containsEntry("secureClientPort", "2281")
+                .doesNotContainKey("clientPort");
+        assertThat(container.set(extra).start("official")).doesNotContainKey("secureClientPort");
+    }
+
+    @Test
     void confluentKeepsEditsOnlyWhileTheVariablesAreTheSame() throws Exception {
         container.start("confluent");
         Files.writeString(container.file("/etc/kafka/zookeeper.properties"), "a=b\n", StandardOpenOption.APPEND);

@@ -11,6 +11,7 @@ import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.tree.Tree;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// An input of the replica. Events are processed one at a time, in order.
@@ -169,10 +170,10 @@ public sealed interface Event {
     record AdminCallAnswered(AdminCall call, String reply) implements ForEveryRole {}
 
     /// @param isNeeded whether a member could not connect to a new leader, or would join it too slowly
-    /// @param lacksCredentials whether a member's certificate or login is the reason
-    record PatienceChanged(boolean isNeeded, boolean lacksCredentials) implements ForEveryRole {
+    /// @param withoutCredentials the members whose certificate or login does not work for new connections
+    record PatienceChanged(boolean isNeeded, Set<ServerId> withoutCredentials) implements ForEveryRole {
         public PatienceChanged(boolean isNeeded) {
-            this(isNeeded, false);
+            this(isNeeded, Set.of());
         }
     }
 

@@ -4,8 +4,10 @@ import static io.quorate.replica.LockstepEnsemble.LEADER_TIMEOUT_MILLIS;
 import static io.quorate.replica.LockstepEnsemble.SYNC_LIMIT_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.model.ServerId;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -63,7 +65,7 @@ class AutomaticHandOverTest {
         } else if (condition.equals("a follower is down")) {
             ensemble.kill(2);
         } else if (condition.equals("a certificate has expired")) {
-            ensemble.server(3).post(new Event.PatienceChanged(true, true));
+            ensemble.server(3).post(new Event.PatienceChanged(true, Set.of(new ServerId(2))));
         }
         client.create();
 

@@ -14,10 +14,14 @@ import io.quorate.zab.quorum.TestConfigs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A leader names its successor on request. The first leader is the voter with the highest id.
@@ -141,6 +145,21 @@ class HandOverTest {
     }
 
     // ---- refusals
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "2 3, false", "2, true", "3, true"})
+    void theSuccessorAndAQuorumNeedWorkingCredentials(String lacking, boolean handsOver) {
+        ensemble.begin();
+        Set<ServerId> servers = Stream.of(lacking.split(" "))
+                .map(id -> new ServerId(Long.parseLong(id)))
+                .collect(Collectors.toSet());
+        ensemble.server(3).post(new Event.PatienceChanged(true, servers));
+
+        ensemble.requestHandOver(1, 1);
+
+        assertThat(refusalsAt(1)).hasSize(handsOver ? 0 : 1).allMatch(reason -> reason.contains("certificates"));
+        assertThat(ensemble.leaderId()).isEqualTo(handsOver ? 1 : 3);
+    }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 3})

@@ -35,8 +35,6 @@ public final class RecentEvents {
 
     private final Map<String, String> electionRisks = new ConcurrentSkipListMap<>();
 
-    private volatile @Nullable String credentialFailure;
-
     public RecentEvents() {
         add("start", Sentence.of("The server starts."), new Fields());
     }
@@ -136,15 +134,6 @@ public final class RecentEvents {
     /// @param risk why an election could fail here; null if that caller knows no reason
     public void setElectionRisk(String source, @Nullable String risk) {
         electionRisks.compute(source, (ignored, former) -> risk);
-    }
-
-    public void setCredentialFailure(@Nullable String failure) {
-        credentialFailure = failure;
-    }
-
-    /// Why this server cannot open new connections to the others; null if it can.
-    public @Nullable String credentialFailure() {
-        return credentialFailure;
     }
 
     public List<String> electionRisks() {

@@ -8,6 +8,7 @@ import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.Settings;
 import io.quorate.zab.timer.Timeout;
 import io.quorate.zab.timer.Timer;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,7 @@ public final class LeaderTimeout {
     private final RecentDelay changes = new RecentDelay(HALF_LIFE_NANOS);
     private final RecentDelay gaps = new RecentDelay(Silence.HALF_LIFE_NANOS);
     private boolean isPatient;
-    private boolean lacksCredentials;
+    private Set<ServerId> withoutCredentials = Set.of();
     private boolean wasUnreached;
     private boolean rejoinsSlowly;
     private long estimatedAtNanos = Long.MIN_VALUE;
@@ -139,14 +140,14 @@ public final class LeaderTimeout {
     }
 
     /// @param isNeeded whether a change of leader would cost some member its clients
-    public void setPatient(boolean isNeeded, boolean lacksCredentials) {
+    public void setPatient(boolean isNeeded, Set<ServerId> withoutCredentials) {
         isPatient = isNeeded;
-        this.lacksCredentials = lacksCredentials;
+        this.withoutCredentials = withoutCredentials;
     }
 
-    /// Whether some member could not connect to a new leader at all.
-    public boolean lacksCredentials() {
-        return lacksCredentials;
+    /// The members that could not connect to a new leader at all.
+    public Set<ServerId> withoutCredentials() {
+        return withoutCredentials;
     }
 
     /// How far silences may raise the timeout. Sessions are not confirmed during a silence, so an election is better

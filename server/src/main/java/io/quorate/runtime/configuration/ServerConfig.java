@@ -193,7 +193,12 @@ public record ServerConfig(
 
     /// @param encrypted whether this server uses TLS for outgoing connections and expects it on incoming ones
     /// @param unified whether incoming connections may use either TLS or plaintext
-    public record PeerTls(TlsSettings settings, boolean encrypted, boolean unified) {}
+    /// @param expectsReload whether the operator has declared that new files are meant to take effect at once
+    public record PeerTls(TlsSettings settings, boolean encrypted, boolean unified, boolean expectsReload) {
+        public PeerTls(TlsSettings settings, boolean encrypted, boolean unified) {
+            this(settings, encrypted, unified, false);
+        }
+    }
 
     /// @param section the section of the JAAS configuration
     /// @param passwords users in addition to those of the section

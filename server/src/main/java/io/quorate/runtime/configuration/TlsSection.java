@@ -71,7 +71,7 @@ record TlsSection(ConfigValues values, String prefix) {
         TlsSection section = new TlsSection(values, "ssl.quorum.");
         TlsSettings settings =
                 section.read(requiredBy, section.file("server.trustStore"), section.file("client.keyStore"));
-        return new PeerTls(settings, encrypted, unified);
+        return new PeerTls(settings, encrypted, unified, Boolean.parseBoolean(values.text("sslQuorumReloadCertFiles")));
     }
 
     /// Returns null for plain HTTP. As in ZooKeeper, the admin server uses the `ssl.quorum.*` stores. Client

@@ -31,7 +31,6 @@ public final class LeaderChanges {
 
     private final Supplier<Status> status;
     private final Consumer<Event> inbox;
-    private final Supplier<@Nullable String> credentialFailure;
 
     /// Only the replica thread replaces it.
     private volatile CompletableFuture<String> nextRefusal = new CompletableFuture<>();
@@ -40,9 +39,7 @@ public final class LeaderChanges {
     private final Lock lock = new ReentrantLock();
 
     /// @param status supplies the status that the replica published last
-    /// @param credentialFailure supplies why new connections to other servers would fail, or null
-    public LeaderChanges(Supplier<Status> status, Consumer<Event> inbox, Supplier<@Nullable String> credentialFailure) {
-        this.credentialFailure = credentialFailure;
+    public LeaderChanges(Supplier<Status> status, Consumer<Event> inbox) {
         this.status = status;
         this.inbox = inbox;
     }
@@ -73,10 +70,6 @@ public final class LeaderChanges {
         }
         if (previous.equals(wanted)) {
             return new Changed(previous);
-        }
-        String failure = credentialFailure.get();
-        if (failure != null) {
-            return new Refused("this server could not connect to a new leader, as " + failure);
         }
         CompletableFuture<String> refusal = request(wanted);
         long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();

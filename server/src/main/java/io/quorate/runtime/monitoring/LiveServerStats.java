@@ -84,8 +84,7 @@ public final class LiveServerStats implements ServerStats {
     private final ConditionTracker conditions = new ConditionTracker(System::nanoTime, System::currentTimeMillis);
     private final GrowthReport growth = new GrowthReport();
     private final CertificatesInUse certificates = new CertificatesInUse();
-    private final LeaderChanges leaderChanges =
-            new LeaderChanges(this::status, this::post, () -> recentEvents().credentialFailure());
+    private final LeaderChanges leaderChanges = new LeaderChanges(this::status, this::post);
 
     private volatile Status status;
     private volatile Tree tree;

@@ -1,6 +1,5 @@
 package io.quorate.runtime.peers;
 
-import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Status;
 import io.quorate.transport.PeerFailure;
 import io.quorate.transport.PeerSecurity;
@@ -13,11 +12,9 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,8 +30,6 @@ final class CredentialWatch {
     /// Covers the time until the next check, and clocks that differ.
     private static final Duration EXPIRY_MARGIN = Duration.ofSeconds(10);
 
-    private static final Duration INTERVAL_IN_DOUBT = Duration.ofMillis(250);
-
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /// Each check is a request to the OCSP responder.
@@ -43,9 +38,9 @@ final class CredentialWatch {
     private final PeerSecurity security;
     private final Supplier<List<String>> hosts;
     private final Supplier<Status> statuses;
-    private final LongSupplier failedHandshakes;
-    private final Consumer<@Nullable String> setRisk;
+    private final StoreSwitch stores;
     private final Consumer<@Nullable String> setFailure;
+    private final Consumer<@Nullable String> setDoubt;
     private final Thread thread =
             Thread.ofPlatform().daemon().name("credentials").unstarted(this::run);
     private @Nullable Future<Boolean> fetch;
@@ -60,24 +55,22 @@ final class CredentialWatch {
     /// The epoch in which the last renewal was found doubtful. A later epoch shows that the peers accept it.
     private @Nullable Long doubtedInEpoch;
 
-    private long seenFailedHandshakes;
-    private boolean hasTriedOtherStores;
-
     /// @param hosts of the other voters that run
-    /// @param setFailure gets only the risks that are certain
+    /// @param setFailure gets why new connections would fail
+    /// @param setDoubt gets why they might
     CredentialWatch(
             PeerSecurity security,
             Supplier<List<String>> hosts,
             Supplier<Status> statuses,
-            LongSupplier failedHandshakes,
-            Consumer<@Nullable String> setRisk,
-            Consumer<@Nullable String> setFailure) {
+            StoreSwitch stores,
+            Consumer<@Nullable String> setFailure,
+            Consumer<@Nullable String> setDoubt) {
         this.security = security;
         this.hosts = hosts;
         this.statuses = statuses;
-        this.failedHandshakes = failedHandshakes;
-        this.setRisk = setRisk;
+        this.stores = stores;
         this.setFailure = setFailure;
+        this.setDoubt = setDoubt;
     }
 
     void start() {
@@ -94,12 +87,14 @@ final class CredentialWatch {
         boolean wasLacking = false;
         try {
             while (true) {
-                pause(wasLacking ? INTERVAL_AFTER_FAILURE : INTERVAL);
+                stores.watchFor(wasLacking ? INTERVAL_AFTER_FAILURE : INTERVAL, certificates());
                 String problem = certificateProblem();
                 problem = problem == null ? security.sasl().keytabProblem() : problem;
                 problem = problem == null ? ticketProblem() : problem;
                 setFailure.accept(problem);
-                problem = problem == null ? renewalProblem() : problem;
+                String doubt = problem == null ? renewalProblem() : null;
+                setDoubt.accept(doubt);
+                problem = problem == null ? doubt : problem;
                 if (problem != null && !wasLacking) {
                     LOG.warn(
                             "This server could not connect to a new leader: {}. Until that is repaired, a silent leader"
@@ -107,39 +102,10 @@ final class CredentialWatch {
                             problem);
                 }
                 wasLacking = problem != null;
-                setRisk.accept(problem);
             }
         } catch (InterruptedException ignored) {
             // The server stops.
         }
-    }
-
-    /// After a doubtful renewal, an election must not fail for want of the former stores.
-    private void pause(Duration length) throws InterruptedException {
-        Certificates certificates = certificates();
-        if (certificates == null || certificates.doubt() == null) {
-            hasTriedOtherStores = false;
-            Thread.sleep(length);
-            return;
-        }
-        for (long left = length.dividedBy(INTERVAL_IN_DOUBT); left > 0; left--) {
-            Thread.sleep(INTERVAL_IN_DOUBT);
-            long before = seenFailedHandshakes;
-            seenFailedHandshakes = failedHandshakes.getAsLong();
-            // Two servers that always changed together would never match.
-            if (seenFailedHandshakes > before
-                    && lacksVoters(statuses.get())
-                    && (!hasTriedOtherStores || ThreadLocalRandom.current().nextBoolean())) {
-                hasTriedOtherStores = true;
-                certificates.tryOtherStores();
-            }
-        }
-    }
-
-    private static boolean lacksVoters(Status status) {
-        return !status.isActive()
-                || (status.state() == ServerState.LEADING
-                        && status.inSync().size() < status.config().voters());
     }
 
     private @Nullable Certificates certificates() {

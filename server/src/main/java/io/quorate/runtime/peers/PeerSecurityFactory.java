@@ -33,7 +33,7 @@ public final class PeerSecurityFactory {
         if (tls == null) {
             return Encryption.NONE;
         }
-        Encryption encryption = Encryption.required(Certificates.ofPeers(tls.settings()));
+        Encryption encryption = Encryption.required(Certificates.ofPeers(tls.settings(), !tls.expectsReload()));
         return tls.unified() ? encryption.orPlain(!tls.encrypted()) : encryption;
     }
 

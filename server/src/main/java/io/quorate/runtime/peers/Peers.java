@@ -141,11 +141,13 @@ public final class Peers {
                 security,
                 this::hostsOfConnectedVoters,
                 statuses,
-                () -> Stream.of(election.failures(), quorumFailures, quorum.refusals())
-                        .mapToLong(PeerFailures::failedHandshakes)
-                        .sum(),
-                risk -> setRisk(ElectionPort.Hazard.CREDENTIALS, risk),
-                recentEvents::setCredentialFailure);
+                new StoreSwitch(
+                        statuses,
+                        () -> Stream.of(election.failures(), quorumFailures, quorum.refusals())
+                                .mapToLong(PeerFailures::failedHandshakes)
+                                .sum()),
+                failure -> setRisk(ElectionPort.Hazard.CREDENTIALS, failure),
+                doubt -> setRisk(ElectionPort.Hazard.RENEWAL, doubt));
         recentEvents.showFailuresOf(election.failures(), quorumFailures, quorum.refusals());
     }
 

@@ -30,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -172,6 +173,8 @@ public final class ElectionPort implements AutoCloseable {
     /// Why an election would fail at this server, or cost it its clients.
     public enum Hazard {
         CREDENTIALS,
+        /// Renewed credentials, which the other servers may or may not accept.
+        RENEWAL,
         SLOW_REJOIN,
         LINK_OR_DIRECTORY
     }
@@ -205,9 +208,12 @@ public final class ElectionPort implements AutoCloseable {
     }
 
     void reviewPatience() {
+        Stream<ServerId> withoutCredentials = Stream.concat(
+                lacksCredentials() ? Stream.of(settings.self()) : Stream.empty(),
+                peers.values().stream().filter(ElectionPeer::lacksCredentials).map(ElectionPeer::peer));
         var next = new Event.PatienceChanged(
                 needsPatience() || peers.values().stream().anyMatch(ElectionPeer::needsPatience),
-                lacksCredentials() || peers.values().stream().anyMatch(ElectionPeer::lacksCredentials));
+                withoutCredentials.collect(Collectors.toUnmodifiableSet()));
         if (!next.equals(patience)) {
             patience = next;
             inbox.post(next);

@@ -36,12 +36,16 @@ public final class Certificates {
 
     private final TlsSettings settings;
     private final boolean dials;
+    private final boolean mayBeStaged;
     private volatile TlsContexts current;
 
     /// The last stores that the peers can be assumed to accept.
     private volatile TlsContexts accepted;
 
     private volatile @Nullable String doubt;
+
+    /// Whether `accepted` may be used again during the doubt.
+    private volatile boolean mayUseFormer;
 
     /// Whether new connections use `accepted` instead of `current`.
     private volatile boolean usesFormer;
@@ -56,8 +60,9 @@ public final class Certificates {
     private @Nullable TlsContexts lastLoaded;
     private @Nullable String lastWarning;
 
-    private Certificates(TlsSettings settings, boolean dials) throws UnusableKeysException {
+    private Certificates(TlsSettings settings, boolean dials, boolean mayBeStaged) throws UnusableKeysException {
         this.dials = dials;
+        this.mayBeStaged = mayBeStaged;
         this.settings = settings;
         lastRead = read(settings);
         current = new TlsContexts(settings, lastRead);
@@ -71,12 +76,14 @@ public final class Certificates {
 
     /// @throws UnusableKeysException if the files cannot be read, or a trial handshake with them fails
     public static Certificates of(TlsSettings settings) throws UnusableKeysException {
-        return new Certificates(settings, false);
+        return new Certificates(settings, false, false);
     }
 
     /// For the connections between servers, on which this server is a TLS client too.
-    public static Certificates ofPeers(TlsSettings settings) throws UnusableKeysException {
-        return new Certificates(settings, true);
+    ///
+    /// @param mayBeStaged whether new files may be meant for a later restart, as by default in ZooKeeper
+    public static Certificates ofPeers(TlsSettings settings, boolean mayBeStaged) throws UnusableKeysException {
+        return new Certificates(settings, true, mayBeStaged);
     }
 
     /// Whether a handshake needs an OCSP responder or a server with CRLs.
@@ -127,7 +134,7 @@ public final class Certificates {
     /// While there is a doubt, changes between the renewed stores and the former ones. The files may have been
     /// put in place for a later restart, and the peers may or may not have theirs yet.
     public void tryOtherStores() {
-        if (doubt != null) {
+        if (doubt != null && mayUseFormer) {
             usesFormer = !usesFormer && problemOf(accepted) == null;
             LOG.warn(
                     "Handshakes with the other servers fail. Trying the {} certificates",
@@ -224,6 +231,7 @@ public final class Certificates {
                 .filter(content -> !content.equals(current.contents().get(content.file())))
                 .map(content -> content.file().toString())
                 .collect(Collectors.joining(", "));
+        mayUseFormer = mayBeStaged && !renewed.withdrawsAuthorityOf(accepted);
         doubt = dials ? renewed.doubtAfter(accepted) : null;
         accepted = doubt == null ? renewed : accepted;
         current = renewed;

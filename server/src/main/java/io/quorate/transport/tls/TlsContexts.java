@@ -143,6 +143,25 @@ final class TlsContexts {
                 : "its new stores do not fit the former ones (" + problem + ")";
     }
 
+    /// Whether these stores complete a change of authority that `former` has prepared: `former` trusts the new keys,
+    /// and also an authority that is gone now. Whoever has a certificate from that authority must stay out.
+    boolean withdrawsAuthorityOf(TlsContexts former) {
+        boolean trustsLess = former.trusted.entrySet().stream()
+                .anyMatch(store ->
+                        !trusted.getOrDefault(store.getKey(), List.of()).containsAll(store.getValue()));
+        return trustsLess && former.trusts(this);
+    }
+
+    private boolean trusts(TlsContexts other) {
+        try {
+            KeyManagerFactory keys =
+                    KeyMaterial.keys(other.content(settings.accepting().keys()));
+            return trustProblem(server(keys, null, ClientAuth.NONE), connecting) == null;
+        } catch (UnusableKeysException | SSLException e) {
+            throw new IllegalStateException("The keys have passed a trial handshake", e);
+        }
+    }
+
     /// The host names and addresses in this server's certificates.
     private Set<String> names() {
         Set<String> names = new TreeSet<>();

@@ -3,6 +3,7 @@ package io.quorate.acceptance.secure;
 import static io.quorate.acceptance.failover.Patience.assertAPauseCausesNoElection;
 import static io.quorate.acceptance.failover.Patience.awaitWarning;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.pkitesting.CertificateBuilder;
@@ -13,6 +14,7 @@ import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
+import io.quorate.harness.Mode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -21,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,34 +37,84 @@ final class ElectionCredentialsTest extends OnTestbed {
         ensemble.members().forEach(member -> awaitWarning(member, text));
     }
 
-    @Test
-    void withExpiredCertificatesAShortPauseCausesNoElection() throws Exception {
-        Ensemble ensemble = testbed.ensemble(3, QUORATE, Map.of("admin.enableServer", "true"))
-                .asProcesses();
-        var authority = new Authority("authority");
+    private Ensemble withTls(Authority authority, Map<String, String> settings) throws Exception {
+        Ensemble ensemble = testbed.ensemble(3, QUORATE, settings).asProcesses();
         for (Member member : ensemble.members()) {
             NamedPeers.useTls(member, authority.issue("CN=server"), authority);
         }
-        Member leader = ensemble.start().leader();
-        // Replaced after the start, which may be slow.
+        return ensemble;
+    }
+
+    /// The certificates are replaced after the start, which may be slow.
+    private static void letExpire(List<Member> members, Authority authority) throws Exception {
         Instant end = Instant.now().plusSeconds(20);
-        for (Member member : ensemble.members()) {
+        for (Member member : members) {
             Authority.write(
                     authority.issue("CN=server", builder -> builder.notAfter(end)), NamedPeers.keyStore(member));
             // A connection makes the server read the file.
             new Socket(InetAddress.getLoopbackAddress(), member.electionPort()).close();
         }
         Eventually.holds("the certificates have expired", () -> Instant.now().isAfter(end));
+    }
+
+    private static String moveLeader(Member asked, Member successor) {
+        return Http.send(Http.request(asked.adminPort(), "/commands/leader_change?server=" + successor.id())
+                        .header("Authorization", "digest operator:secret")
+                        .POST(HttpRequest.BodyPublishers.noBody()))
+                .body();
+    }
+
+    @Test
+    void withExpiredCertificatesAShortPauseCausesNoElection() throws Exception {
+        var authority = new Authority("authority");
+        Ensemble ensemble = withTls(authority, Map.of("admin.enableServer", "true"));
+        Member leader = ensemble.start().leader();
+        letExpire(ensemble.members(), authority);
         assertAPauseCausesNoElection(ensemble);
         assertThat(NamedPeers.warnings(leader, "could not connect to a new leader"))
                 .hasSize(1);
-        String move = "/commands/leader_change?server="
-                + ensemble.followers().getFirst().id();
-        assertThat(Http.send(Http.request(leader.adminPort(), move)
-                                .header("Authorization", "digest operator:secret")
-                                .POST(HttpRequest.BodyPublishers.noBody()))
-                        .body())
-                .contains("its certificate has expired");
+        assertThat(moveLeader(leader, ensemble.followers().getFirst())).contains("new connections would fail");
+    }
+
+    @Test
+    void theLeaderDoesNotMoveIfOnlyTheAskedServerHasAValidCertificate() throws Exception {
+        var authority = new Authority("authority");
+        Ensemble ensemble = withTls(authority, Map.of("admin.enableServer", "true"));
+        Member leader = ensemble.start().leader();
+        Member renewed = ensemble.followers().getFirst();
+        letExpire(ensemble.allExcept(renewed), authority);
+
+        assertThat(moveLeader(renewed, renewed)).contains("new connections would fail");
+
+        assertThat(ensemble.leader()).isEqualTo(leader);
+    }
+
+    /// The key of one server has leaked.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aWithdrawnAuthorityStaysOut(boolean isPrepared) throws Exception {
+        var old = new Authority("old");
+        var next = new Authority("next");
+        Ensemble ensemble = withTls(old, Map.of("sslQuorumReloadCertFiles", String.valueOf(!isPrepared)));
+        for (Member member : isPrepared ? ensemble.members() : List.<Member>of()) {
+            Files.writeString(
+                    member.directory().resolve("trusted.pem"), next.root().getCertificatePEM(), APPEND);
+        }
+        Member leader = ensemble.start().leader();
+        Member stranger = ensemble.followers().getFirst();
+        stranger.kill();
+        for (Member member : ensemble.running()) {
+            NamedPeers.useTls(member, next.issue("CN=server"), next);
+        }
+        ensemble.running().forEach(member -> awaitWarning(member, "do not fit the former ones"));
+
+        stranger.start();
+
+        awaitWarning(leader, "The TLS handshake with");
+        Eventually.stays(
+                "the leader keeps its new stores",
+                Duration.ofSeconds(8),
+                () -> NamedPeers.warnings(leader, "Trying the former").isEmpty() && !stranger.is(Mode.FOLLOWER));
     }
 
     @Test
@@ -87,12 +140,9 @@ final class ElectionCredentialsTest extends OnTestbed {
 
     @Test
     void aRenewalThatIsOnlyForServersIsNotAdopted() throws Exception {
-        Ensemble ensemble = testbed.ensemble(3, QUORATE, Map.of());
         var authority = new Authority("authority");
-        for (Member member : ensemble.members()) {
-            NamedPeers.useTls(member, authority.issue("CN=server"), authority);
-        }
-        ensemble.asProcesses().start();
+        Ensemble ensemble = withTls(authority, Map.of());
+        ensemble.start();
 
         for (Member member : ensemble.members()) {
             Authority.write(
@@ -108,12 +158,9 @@ final class ElectionCredentialsTest extends OnTestbed {
     @ParameterizedTest
     @ValueSource(strings = {"no longer names", "do not fit the former ones"})
     void afterADoubtfulRenewalAShortPauseCausesNoElection(String warning) throws Exception {
-        Ensemble ensemble = testbed.ensemble(3, QUORATE, Map.of());
         var authority = new Authority("authority");
-        for (Member member : ensemble.members()) {
-            NamedPeers.useTls(member, authority.issue("CN=server"), authority);
-        }
-        ensemble.asProcesses().start();
+        Ensemble ensemble = withTls(authority, Map.of());
+        ensemble.start();
         Member follower = ensemble.followers().getFirst();
 
         if (warning.endsWith("names")) {
@@ -135,12 +182,9 @@ final class ElectionCredentialsTest extends OnTestbed {
 
     @Test
     void filesThatAreStagedOnOneServerDoNotPreventAnElection() throws Exception {
-        Ensemble ensemble = testbed.ensemble(3, QUORATE, Map.of());
         var authority = new Authority("authority");
-        for (Member member : ensemble.members()) {
-            NamedPeers.useTls(member, authority.issue("CN=server"), authority);
-        }
-        Member leader = ensemble.asProcesses().start().leader();
+        Ensemble ensemble = withTls(authority, Map.of());
+        Member leader = ensemble.start().leader();
         Member staged = ensemble.followers().getFirst();
         var next = new Authority("next");
         NamedPeers.useTls(staged, next.issue("CN=server"), next);
@@ -158,12 +202,9 @@ final class ElectionCredentialsTest extends OnTestbed {
 
     @Test
     void filesThatAreStagedOnTheLeaderKeepNoFollowerOut() throws Exception {
-        Ensemble ensemble = testbed.ensemble(3, QUORATE, Map.of());
         var authority = new Authority("authority");
-        for (Member member : ensemble.members()) {
-            NamedPeers.useTls(member, authority.issue("CN=server"), authority);
-        }
-        Member leader = ensemble.asProcesses().start().leader();
+        Ensemble ensemble = withTls(authority, Map.of());
+        Member leader = ensemble.start().leader();
         Member follower = ensemble.followers().getFirst();
         var next = new Authority("next");
         NamedPeers.useTls(leader, next.issue("CN=server"), next);

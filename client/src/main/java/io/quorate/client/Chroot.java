@@ -7,9 +7,6 @@ package io.quorate.client;
 public record Chroot(String prefix) {
     public static final Chroot NONE = new Chroot("");
 
-    /// System znodes are the same for every chroot.
-    private static final String SYSTEM = "/zookeeper/";
-
     /// @throws IllegalArgumentException if `path` is invalid
     public static Chroot of(String path) {
         if (path.equals("/")) {
@@ -32,9 +29,9 @@ public record Chroot(String prefix) {
         return prefix.isEmpty() || path.equals(prefix) || path.startsWith(prefix + "/");
     }
 
-    /// Removes the prefix. Paths outside of the chroot stay unchanged, such as those of system znodes.
+    /// Removes the prefix. Paths outside of the chroot stay unchanged, and so does that of the member list.
     public String inward(String path) {
-        if (prefix.isEmpty() || (path.startsWith(SYSTEM) && !prefix.startsWith(SYSTEM))) {
+        if (prefix.isEmpty() || (path.equals(MemberWatch.PATH) && !prefix.equals(path))) {
             return path;
         }
         if (path.equals(prefix)) {

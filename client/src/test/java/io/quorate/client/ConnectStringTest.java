@@ -53,6 +53,7 @@ final class ConnectStringTest {
         assertThat(chroot.inward("/app/one")).isEqualTo("/");
         assertThat(chroot.inward("/app/one/x")).isEqualTo("/x");
         assertThat(chroot.inward("/zookeeper/config")).isEqualTo("/zookeeper/config");
+        assertThat(Chroot.of("/zookeeper").inward("/zookeeper/x")).isEqualTo("/x");
         assertThat(ConnectString.parse("a:1/").chroot()).isEqualTo(Chroot.NONE);
     }
 

@@ -70,7 +70,7 @@ final class ThinLinkTest extends OnTestbed {
             holder.zk().getData("/large", false, (_, _, _, _, _) -> {}, null);
         }
 
-        ensemble.proxies().isolate(server);
+        ensemble.proxies().partition(List.of(server), ensemble.allExcept(server));
 
         Eventually.holds("the lock is free", () -> other.zk().exists("/lock", false) == null);
         assertThat(holder.events().states()).contains(KeeperState.Disconnected);

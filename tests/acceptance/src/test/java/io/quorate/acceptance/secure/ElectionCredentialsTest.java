@@ -57,7 +57,7 @@ final class ElectionCredentialsTest extends OnTestbed {
         Eventually.holds("the certificates have expired", () -> Instant.now().isAfter(end));
     }
 
-    private static String moveLeader(Member asked, Member successor) {
+    private static String moveLeader(Member asked, Member successor) throws IOException {
         return Http.send(Http.request(asked.adminPort(), "/commands/leader_change?server=" + successor.id())
                         .header("Authorization", "digest operator:secret")
                         .POST(HttpRequest.BodyPublishers.noBody()))

@@ -77,6 +77,9 @@ public final class ZnodeWrite extends Recipe<ZnodeWrite.Outcome> {
             } else if (!found.isTemporary()) {
                 if (!isInDoubt) {
                     firstSession = link.session;
+                }
+                // A repeat follows only the proof that nothing was applied. It may begin below another ancestor.
+                if (!isInDoubt || !parent.equals(ancestor)) {
                     ancestor = parent;
                     ancestorStat = Requests.stat(found);
                 }

@@ -9,14 +9,8 @@ import io.quorate.model.Stat;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.SessionVoucher;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
-import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /// With a timeout of 12 s, a lease lasts 10 s, and heartbeats come every second.
@@ -95,51 +89,5 @@ final class HeartbeatTest {
         environment.answer(new Response.Names(List.of(path.substring("/lock/".length()))));
         assertThat(contender.result()).isCompletedWithValue(true);
         return contender;
-    }
-
-    private static final class ScriptedEnvironment implements Environment {
-        private record Timer(long atNanos, Runnable task) {}
-
-        final List<Request> requests = new ArrayList<>();
-        private final Deque<Consumer<Reply>> unanswered = new ArrayDeque<>();
-        private final PriorityQueue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::atNanos));
-        private long nowNanos;
-
-        void answer(Response response) {
-            unanswered.remove().accept(Reply.of(response));
-        }
-
-        void runUntil(int millis) {
-            while (!timers.isEmpty() && timers.element().atNanos() <= nanos(millis)) {
-                Timer due = timers.remove();
-                nowNanos = due.atNanos();
-                due.task().run();
-            }
-            nowNanos = nanos(millis);
-        }
-
-        @Override
-        public long nanoTime() {
-            return nowNanos;
-        }
-
-        @Override
-        public void schedule(long delayNanos, Runnable task) {
-            timers.add(new Timer(nowNanos + delayNanos, task));
-        }
-
-        @Override
-        public void send(Request request, Consumer<Reply> onReply) {
-            requests.add(request);
-            unanswered.add(onReply);
-        }
-
-        @Override
-        public long lastZxid() {
-            return 0;
-        }
-
-        @Override
-        public void reconnect() {}
     }
 }

@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,18 +85,19 @@ final class PeerFailureCausesTest extends OnTestbed {
                 .hasSize(1);
     }
 
+    /// Server 2 is a quorum alone, so it stays the leader, and opens the election connection itself.
     @Test
     void aWrongPasswordForTheQuorumPortIsNamed() throws IOException {
-        var peers = NamedPeers.of(testbed, QuorumSasl.REQUIRED, QUORATE, QUORATE, QUORATE);
+        var peers = NamedPeers.of(testbed, QuorumSasl.REQUIRED, QUORATE, QUORATE);
         Member member = QuorumSasl.configure(peers.ensemble()).member(1);
+        Member leader = peers.ensemble().member(2);
         member.configure("quorum.auth.learner.saslLoginContext=Stranger");
-        Member leader = peers.ensemble().member(3);
-        leader.start();
-        peers.ensemble().member(2).start();
-        Eventually.holds("server 3 leads", () -> leader.is(Mode.LEADER));
-        member.start();
+        for (Member each : peers.ensemble().members()) {
+            Stream.of("group.1=1:2", "weight.1=1", "weight.2=2").forEach(each::configure);
+            each.start();
+        }
 
-        assertNamed(peers, member, "The SASL login with the quorum port of server 3 fails");
+        assertNamed(peers, member, "The SASL login with the quorum port of server 2 fails");
         assertThat(NamedPeers.warnings(leader, "Mismatched response"))
                 .as("one warning for each port")
                 .hasSizeBetween(1, 2);

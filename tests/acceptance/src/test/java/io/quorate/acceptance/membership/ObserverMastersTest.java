@@ -37,7 +37,12 @@ final class ObserverMastersTest extends OnTestbed {
                         "reconfigEnabled", "true",
                         "standaloneEnabled", "false",
                         "skipACL", "yes"));
-        ensemble.start();
+        // An observer that no follower accepts yet would go to the leader.
+        List<Member> voting = ensemble.members().subList(0, 3);
+        voting.forEach(Member::start);
+        voting.forEach(Member::awaitServing);
+        ensemble.members().subList(3, 5).forEach(Member::start);
+        ensemble.awaitServing();
         Member observer = ensemble.member(4);
         Member master = masterOf(ensemble, observer);
         assertThat(master).isNotEqualTo(ensemble.leader());

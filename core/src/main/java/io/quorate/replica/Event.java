@@ -171,9 +171,11 @@ public sealed interface Event {
 
     /// @param isNeeded whether a member could not connect to a new leader, or would join it too slowly
     /// @param withoutCredentials the members whose certificate or login does not work for new connections
-    record PatienceChanged(boolean isNeeded, Set<ServerId> withoutCredentials) implements ForEveryRole {
+    /// @param doubtsCredentials whether that may be so for any member, for example after a renewal
+    record PatienceChanged(boolean isNeeded, Set<ServerId> withoutCredentials, boolean doubtsCredentials)
+            implements ForEveryRole {
         public PatienceChanged(boolean isNeeded) {
-            this(isNeeded, Set.of());
+            this(isNeeded, Set.of(), false);
         }
     }
 

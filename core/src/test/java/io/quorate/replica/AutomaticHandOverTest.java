@@ -4,7 +4,6 @@ import static io.quorate.replica.LockstepEnsemble.LEADER_TIMEOUT_MILLIS;
 import static io.quorate.replica.LockstepEnsemble.SYNC_LIMIT_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.model.ServerId;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -54,7 +53,7 @@ class AutomaticHandOverTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"all disks stall", "a follower is down", "the timeout is 0", "a certificate has expired"})
+    @ValueSource(strings = {"all disks stall", "a follower is down", "the timeout is 0", "a certificate is in doubt"})
     void leaderWithAStalledDiskStaysIf(String condition) {
         ensemble.maxBacklogBytes = 0;
         ensemble.failover = new FailoverSettings(5000, condition.equals("the timeout is 0") ? 0 : 800);
@@ -64,8 +63,8 @@ class AutomaticHandOverTest {
             ensemble.stuckDisks.addAll(List.of(1L, 2L));
         } else if (condition.equals("a follower is down")) {
             ensemble.kill(2);
-        } else if (condition.equals("a certificate has expired")) {
-            ensemble.server(3).post(new Event.PatienceChanged(true, Set.of(new ServerId(2))));
+        } else if (condition.equals("a certificate is in doubt")) {
+            ensemble.server(3).post(new Event.PatienceChanged(true, Set.of(), true));
         }
         client.create();
 

@@ -153,7 +153,7 @@ class HandOverTest {
         Set<ServerId> servers = Stream.of(lacking.split(" "))
                 .map(id -> new ServerId(Long.parseLong(id)))
                 .collect(Collectors.toSet());
-        ensemble.server(3).post(new Event.PatienceChanged(true, servers));
+        ensemble.server(3).post(new Event.PatienceChanged(true, servers, true));
 
         ensemble.requestHandOver(1, 1);
 

@@ -26,6 +26,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The test plays the replica: it receives events and sends messages.
 final class ClientConversationTest extends ClientPortFixture {
@@ -127,11 +129,12 @@ final class ClientConversationTest extends ClientPortFixture {
     }
 
     /// The client would go on reading, and believe in its session meanwhile.
-    @Test
-    void theEndOfServiceDropsABacklog() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 16})
+    void theEndOfServiceDropsABacklog(int megabytes) throws Exception {
         start(TestLimits.of());
         Session client = session();
-        for (int xid = 1; xid <= 16; xid++) {
+        for (int xid = 1; xid <= megabytes; xid++) {
             listener.send(client.id, data(xid, new byte[1 << 20]));
         }
         listener.closeConnection(client.id, DisconnectReason.NOT_SERVING, "");

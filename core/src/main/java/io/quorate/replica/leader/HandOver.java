@@ -94,7 +94,8 @@ public final class HandOver {
     /// Hands over if there is a reason and a successor. Call with every heartbeat.
     public void check(boolean isEpochEnding) {
         // A handover makes this server's clients wait for its disk, so it comes only before all clients would.
-        boolean watchesDisk = settings.failover().detectsSilence() && disk.isFarBehind();
+        boolean watchesDisk =
+                settings.failover().detectsSilence() && disk.isFarBehind() && !leaderTimeout.doubtsCredentials();
         if (isEpochEnding) {
             start(null, Sentence.of("the zxids of its epoch are running out"));
         } else if (watchesDisk && diskLag.isStalled()) {

@@ -215,8 +215,7 @@ public final class Replica {
             case Event.AdminCallAnswered(var call, String reply) ->
                 context.adminCalls().onAnswered(call, reply);
             case Event.HandOverRequested(var successor) -> requestHandOver(successor);
-            case Event.PatienceChanged(boolean isNeeded, var withoutCredentials) ->
-                context.leaderTimeout().setPatient(isNeeded, withoutCredentials);
+            case Event.PatienceChanged patience -> context.leaderTimeout().onPatienceChanged(patience);
             case Event.BackupTaken ignored -> context.onBackup(false);
             case Event.SettingsReloaded(var settings) -> context.reload(settings, role.isBroadcasting());
             case Event.SessionTimeoutsChanged(int minMillis, int maxMillis) ->

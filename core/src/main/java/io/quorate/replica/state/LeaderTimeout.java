@@ -4,6 +4,7 @@ import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
+import io.quorate.replica.Event;
 import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.Settings;
 import io.quorate.zab.timer.Timeout;
@@ -52,6 +53,7 @@ public final class LeaderTimeout {
     private final RecentDelay gaps = new RecentDelay(Silence.HALF_LIFE_NANOS);
     private boolean isPatient;
     private Set<ServerId> withoutCredentials = Set.of();
+    private boolean doubtsCredentials;
     private boolean wasUnreached;
     private boolean rejoinsSlowly;
     private long estimatedAtNanos = Long.MIN_VALUE;
@@ -139,10 +141,15 @@ public final class LeaderTimeout {
         }
     }
 
-    /// @param isNeeded whether a change of leader would cost some member its clients
-    public void setPatient(boolean isNeeded, Set<ServerId> withoutCredentials) {
-        isPatient = isNeeded;
-        this.withoutCredentials = withoutCredentials;
+    public void onPatienceChanged(Event.PatienceChanged patience) {
+        isPatient = patience.isNeeded();
+        withoutCredentials = patience.withoutCredentials();
+        doubtsCredentials = patience.doubtsCredentials();
+    }
+
+    /// Whether some member might not connect to a new leader at all.
+    public boolean doubtsCredentials() {
+        return doubtsCredentials;
     }
 
     /// The members that could not connect to a new leader at all.

@@ -90,15 +90,15 @@ public final class HistoryEnd {
         try {
             boolean isNew = !disk.exists(path);
             if (!isNew && disk.isShared(path)) {
-                // A backup by hard links must keep the zxid that fits its logs.
+                // A backup by hard links has the same inode, and its logs may be older. So it is left with no zxid.
+                try (Disk.Output shared = disk.open(path, 0)) {
+                    write(shared, Zxid.ZERO);
+                }
                 disk.delete(path);
                 isNew = true;
             }
             try (Disk.Output output = isNew ? disk.create(path) : disk.open(path, 0)) {
-                HexFormat hex = HexFormat.of();
-                String line = hex.toHexDigits(zxid.value()) + " " + hex.toHexDigits(disk.inode(path)) + "\n";
-                byte[] content = ChecksummedFile.withChecksum(line).getBytes(ISO_8859_1);
-                output.write(content, 0, content.length);
+                write(output, zxid);
                 if (sync || isNew) {
                     output.sync();
                 }
@@ -114,5 +114,12 @@ public final class HistoryEnd {
                 hasWarned = true;
             }
         }
+    }
+
+    private void write(Disk.Output output, Zxid zxid) throws IOException {
+        HexFormat hex = HexFormat.of();
+        String line = hex.toHexDigits(zxid.value()) + " " + hex.toHexDigits(disk.inode(path)) + "\n";
+        byte[] content = ChecksummedFile.withChecksum(line).getBytes(ISO_8859_1);
+        output.write(content, 0, content.length);
     }
 }

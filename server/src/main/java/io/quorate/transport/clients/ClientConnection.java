@@ -393,7 +393,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             recordClose(CloseReason.of(ending), delivered.detail());
             beginClose();
             if (ending != DisconnectReason.CLOSED_BY_CLIENT && !draining) {
-                GracefulClose.resetUnlessFlushed(channel, () -> outbox.waitingBytes() == 0);
+                // The kernel may hold megabytes more. After these reasons, no last reply is worth waiting for.
+                boolean isUrgent = ending == DisconnectReason.NOT_SERVING || ending == DisconnectReason.SESSION_ENDED;
+                GracefulClose.resetUnlessFlushed(channel, () -> !isUrgent && outbox.waitingBytes() == 0);
             }
         }
         outbox.updateTotal();

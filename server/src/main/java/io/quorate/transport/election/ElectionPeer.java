@@ -242,6 +242,10 @@ final class ElectionPeer {
         return isConfigured() && pings != null && pings.peerLacksCredentials();
     }
 
+    boolean doubtsCredentials() {
+        return isConfigured() && pings != null && pings.peerDoubtsCredentials();
+    }
+
     private void onUnanswered() {
         if (!isSuspect) {
             isSuspect = true;

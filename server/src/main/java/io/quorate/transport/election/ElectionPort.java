@@ -213,7 +213,8 @@ public final class ElectionPort implements AutoCloseable {
                 peers.values().stream().filter(ElectionPeer::lacksCredentials).map(ElectionPeer::peer));
         var next = new Event.PatienceChanged(
                 needsPatience() || peers.values().stream().anyMatch(ElectionPeer::needsPatience),
-                withoutCredentials.collect(Collectors.toUnmodifiableSet()));
+                withoutCredentials.collect(Collectors.toUnmodifiableSet()),
+                doubtsCredentials() || peers.values().stream().anyMatch(ElectionPeer::doubtsCredentials));
         if (!next.equals(patience)) {
             patience = next;
             inbox.post(next);
@@ -378,6 +379,10 @@ public final class ElectionPort implements AutoCloseable {
 
     boolean lacksCredentials() {
         return hazards.contains(Hazard.CREDENTIALS);
+    }
+
+    boolean doubtsCredentials() {
+        return lacksCredentials() || hazards.contains(Hazard.RENEWAL);
     }
 
     boolean isClosed() {

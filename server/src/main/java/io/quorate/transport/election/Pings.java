@@ -16,6 +16,7 @@ final class Pings {
     private static final int WANTS_REPLY = 1;
     private static final int NEEDS_PATIENCE = 2;
     private static final int LACKS_CREDENTIALS = 4;
+    private static final int DOUBTS_CREDENTIALS = 8;
 
     private static final long MIN_PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(750);
     private static final long MAX_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -25,8 +26,7 @@ final class Pings {
     private final Runnable onUnanswered;
 
     private boolean isSupported;
-    private boolean peerNeedsPatience;
-    private boolean peerLacksCredentials;
+    private int peerFlags;
     private boolean awaitsInput;
     private long askedAtNanos;
     private long roundTripNanos;
@@ -51,19 +51,22 @@ final class Pings {
     }
 
     void onFrame(int flags) {
-        peerNeedsPatience = (flags & NEEDS_PATIENCE) != 0;
-        peerLacksCredentials = (flags & LACKS_CREDENTIALS) != 0;
+        peerFlags = flags;
         if ((flags & WANTS_REPLY) != 0) {
             write(0);
         }
     }
 
     boolean peerNeedsPatience() {
-        return peerNeedsPatience;
+        return (peerFlags & NEEDS_PATIENCE) != 0;
     }
 
     boolean peerLacksCredentials() {
-        return peerLacksCredentials;
+        return (peerFlags & LACKS_CREDENTIALS) != 0;
+    }
+
+    boolean peerDoubtsCredentials() {
+        return (peerFlags & DOUBTS_CREDENTIALS) != 0;
     }
 
     void announcePatience() {
@@ -111,7 +114,8 @@ final class Pings {
                     .writeInt(FRAME_BYTES)
                     .writeByte(flags
                             | (port.needsPatience() ? NEEDS_PATIENCE : 0)
-                            | (port.lacksCredentials() ? LACKS_CREDENTIALS : 0)));
+                            | (port.lacksCredentials() ? LACKS_CREDENTIALS : 0)
+                            | (port.doubtsCredentials() ? DOUBTS_CREDENTIALS : 0)));
         }
     }
 

@@ -144,12 +144,12 @@ final class TlsContexts {
     }
 
     /// Whether these stores complete a change of authority that `former` has prepared: `former` trusts the new keys,
-    /// and also an authority that is gone now. Whoever has a certificate from that authority must stay out.
+    /// and these stores no longer trust the former keys. Whoever has a certificate like those must stay out.
     boolean withdrawsAuthorityOf(TlsContexts former) {
         boolean trustsLess = former.trusted.entrySet().stream()
                 .anyMatch(store ->
                         !trusted.getOrDefault(store.getKey(), List.of()).containsAll(store.getValue()));
-        return trustsLess && former.trusts(this);
+        return trustsLess && former.trusts(this) && !trusts(former);
     }
 
     private boolean trusts(TlsContexts other) {

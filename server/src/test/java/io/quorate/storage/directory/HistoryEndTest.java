@@ -24,7 +24,7 @@ final class HistoryEndTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void theFileAndItsBackupByHardLinksEachKeepTheirOwnZxid(@TempDir Path live, @TempDir Path backup)
+    void aBackupByHardLinksLosesTheZxidAndTheServerKeepsIt(@TempDir Path live, @TempDir Path backup)
             throws IOException {
         HistoryEnd end = in(live);
         end.advance(false);
@@ -35,6 +35,6 @@ final class HistoryEndTest {
         end.advance(false);
 
         assertThat(in(live).read()).isEqualTo(new Zxid(2));
-        assertThat(in(backup).read()).isEqualTo(new Zxid(1));
+        assertThat(in(backup).read()).isEqualTo(Zxid.ZERO);
     }
 }

@@ -18,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -109,6 +110,18 @@ final class PingsTest {
         one.firewall.heal();
 
         Eventually.holds("server 1 has answered", () -> failures.current().isEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void bothServersLearnWhoseCredentialsFail(boolean isCertain) throws Exception {
+        one.port.setHazard(isCertain ? ElectionPort.Hazard.CREDENTIALS : ElectionPort.Hazard.RENEWAL, true);
+        two.vote(one, 7);
+
+        for (Side side : List.of(one, two)) {
+            assertThat(side.inbox.nextOf(Event.PatienceChanged.class))
+                    .isEqualTo(new Event.PatienceChanged(true, isCertain ? Set.of(new ServerId(1)) : Set.of(), true));
+        }
     }
 
     @ParameterizedTest

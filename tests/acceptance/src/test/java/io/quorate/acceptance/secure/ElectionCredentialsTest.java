@@ -7,6 +7,7 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Http;
 import io.quorate.acceptance.harness.Member;
@@ -164,13 +165,7 @@ final class ElectionCredentialsTest extends OnTestbed {
         Member follower = ensemble.followers().getFirst();
 
         if (warning.endsWith("names")) {
-            Authority.write(
-                    new CertificateBuilder()
-                            .subject("CN=server")
-                            .ecp256()
-                            .addSanDnsName("zk1")
-                            .buildIssuedBy(authority.root()),
-                    NamedPeers.keyStore(follower));
+            Authority.write(withName("zk1", authority), NamedPeers.keyStore(follower));
         } else {
             var other = new Authority("other");
             NamedPeers.useTls(follower, other.issue("CN=server"), other);
@@ -198,6 +193,33 @@ final class ElectionCredentialsTest extends OnTestbed {
         NamedPeers.useTls(leader, next.issue("CN=server"), next);
         leader.start();
         ensemble.awaitServing();
+    }
+
+    @Test
+    void stagedNamesDoNotPreventAnElectionIfAnUnrelatedAuthorityIsGone() throws Exception {
+        var authority = new Authority("authority");
+        Ensemble ensemble = withTls(authority, Map.of());
+        String unrelated = new Authority("unrelated").root().getCertificatePEM();
+        for (Member member : ensemble.members()) {
+            Files.writeString(member.directory().resolve("trusted.pem"), unrelated, APPEND);
+        }
+        Member leader = ensemble.start().leader();
+        for (Member member : ensemble.followers()) {
+            NamedPeers.useTls(member, withName("zk" + member.id(), authority), authority);
+        }
+        ensemble.followers().forEach(member -> awaitWarning(member, "no longer names"));
+
+        leader.kill();
+
+        ensemble.awaitServing();
+    }
+
+    private static X509Bundle withName(String host, Authority authority) throws Exception {
+        return new CertificateBuilder()
+                .subject("CN=server")
+                .ecp256()
+                .addSanDnsName(host)
+                .buildIssuedBy(authority.root());
     }
 
     @Test
@@ -239,13 +261,7 @@ final class ElectionCredentialsTest extends OnTestbed {
             NamedPeers.useTls(member, authority.issue("CN=server"), authority);
         }
         Member misnamed = ensemble.member(3);
-        Authority.write(
-                new CertificateBuilder()
-                        .subject("CN=server")
-                        .ecp256()
-                        .addSanDnsName("zk9")
-                        .buildIssuedBy(authority.root()),
-                NamedPeers.keyStore(misnamed));
+        Authority.write(withName("zk9", authority), NamedPeers.keyStore(misnamed));
         misnamed.start();
         Eventually.holds("it runs", () -> misnamed.ask("ruok").equals("imok"));
 

@@ -82,6 +82,24 @@ final class HeartbeatTest {
         assertThat(environment.requests.getLast()).isInstanceOf(Request.Write.class);
     }
 
+    /// Only txns renew the lease, and the flush is slow. One more move would lose the reply again.
+    @Test
+    void aHolderThatHasMovedNearTheEndOfItsLeaseWaitsForItsNewServer() {
+        recipes.onConnected(SESSION, 12_000, 0);
+        Contender holder = hold();
+        recipes.onDisconnected();
+        environment.runUntil(7200);
+        recipes.onConnected(SESSION, 12_000, nanos(7100));
+        environment.unanswered.remove().accept(Reply.failed(ErrorCode.NO_NODE.code()));
+
+        environment.runUntil(9900);
+        assertThat(environment.reconnects).isZero();
+
+        environment.answer(new Response.Multi(List.of()));
+        environment.runUntil(10_500);
+        assertThat(holder.end()).isNotDone();
+    }
+
     private Contender hold() {
         Contender contender = recipes.contend(new LockSpec("/lock", LockKind.MUTEX, "", false, 1), true);
         String path = environment.requests.getFirst().path() + "0000000000";

@@ -18,6 +18,7 @@ final class ScriptedEnvironment implements Environment {
     final List<Request> requests = new ArrayList<>();
     final Deque<Consumer<Reply>> unanswered = new ArrayDeque<>();
     private final PriorityQueue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::atNanos));
+    int reconnects;
     private long nowNanos;
 
     void answer(Response response) {
@@ -55,5 +56,7 @@ final class ScriptedEnvironment implements Environment {
     }
 
     @Override
-    public void reconnect() {}
+    public void reconnect() {
+        reconnects++;
+    }
 }

@@ -110,7 +110,8 @@ final class AddressesTest extends OnTestbed {
         Files.writeString(names, Files.readString(names).replace(USUAL + " h" + deleted.id() + "\n", ""));
         for (Member member : ensemble.running()) {
             Eventually.passes(
-                    "the name is gone", () -> assertThat(member.logAfter(0)).contains("no longer resolves"));
+                    "the name is gone, and the first election is long over",
+                    () -> assertThat(member.logAfter(0)).contains("no longer resolves", "voter_missing has begun"));
         }
 
         try (var stranger = new ServerSocket(deleted.electionPort(), 1, InetAddress.ofLiteral(USUAL))) {

@@ -25,7 +25,7 @@ final class ReusedAddressTest extends OnTestbed {
         Ensemble ensemble = testbed.ensemble(3, Map.of()).startLedBy(3);
         Member gone = ensemble.member(2);
         gone.kill();
-        ensemble.running().forEach(member -> Patience.awaitWarning(member, "The connection with server 2 fails"));
+        ensemble.running().forEach(member -> Patience.awaitWarning(member, "voter_missing has begun"));
 
         try (var successor = new ServerSocket(gone.electionPort(), 1, InetAddress.getLoopbackAddress())) {
             successor.setSoTimeout(SILENCE_MILLIS);

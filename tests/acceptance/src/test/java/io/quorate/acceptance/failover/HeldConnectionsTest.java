@@ -80,7 +80,9 @@ final class HeldConnectionsTest extends OnTestbed {
     @Test
     @Tag("long")
     void largeValuesInFlightAreWrittenOnce() throws Exception {
-        Ensemble ensemble = testbed.proxiedEnsemble(3, Load.settings(Map.of())).start();
+        // On a busy machine, these values make the servers patient, so that they wait for syncLimit.
+        Ensemble ensemble = testbed.proxiedEnsemble(3, Load.settings(Map.of("syncLimit", "20")))
+                .start();
         loads.addWriters(ensemble.members().subList(0, 2), 500_000);
         survive(ensemble);
     }

@@ -46,7 +46,7 @@ final class ZnodeWriteTest {
         // The repeat is applied, and then another client deletes the znode and creates it again.
         answer(exists(0, 0), LOST);
         answer(Reply.of(new Response.Empty()), Reply.of(new Response.Data(new byte[] {2}, stat(0, 0))));
-        answer(environment.requests.getLast().path().equals("/") ? root : exists(3, 1));
+        answer("/".equals(environment.requests.getLast().path()) ? root : exists(3, 1));
 
         assertThat(write.result()).isCompletedWithValue(ZnodeWrite.Outcome.UNKNOWN);
     }

@@ -15,8 +15,8 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,7 +93,9 @@ final class PeerFailureCausesTest extends OnTestbed {
         Member leader = peers.ensemble().member(2);
         member.configure("quorum.auth.learner.saslLoginContext=Stranger");
         for (Member each : peers.ensemble().members()) {
-            Stream.of("group.1=1:2", "weight.1=1", "weight.2=2").forEach(each::configure);
+            for (String line : List.of("group.1=1:2", "weight.1=1", "weight.2=2")) {
+                each.configure(line);
+            }
             each.start();
         }
 

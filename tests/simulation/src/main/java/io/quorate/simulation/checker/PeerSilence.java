@@ -16,6 +16,7 @@ final class PeerSilence {
         /// The latest times between the request for a write, or the last completion, and a completion.
         private final ArrayDeque<Long> flushesNanos = new ArrayDeque<>(Collections.nCopies(4, 0L));
 
+        private boolean awaitsDisk;
         private long busySinceNanos;
         private long slowFlushNanos;
         private long broadcastAtNanos = Long.MIN_VALUE;
@@ -30,12 +31,15 @@ final class PeerSilence {
             broadcastAtNanos = isBroadcasting ? nowNanos : broadcastAtNanos;
         }
 
+        /// The wait lasts until the server has seen the completion, although the disk may be done earlier.
         void onDiskBusy() {
-            busySinceNanos = nowNanos;
+            busySinceNanos = awaitsDisk ? busySinceNanos : nowNanos;
+            awaitsDisk = true;
         }
 
         /// Only a disk that is slow four times in a row excuses a longer timeout.
-        void onDiskCompletion() {
+        void onDiskCompletion(boolean isLast) {
+            awaitsDisk = !isLast;
             flushesNanos.removeFirst();
             flushesNanos.add(nowNanos - busySinceNanos);
             busySinceNanos = nowNanos;

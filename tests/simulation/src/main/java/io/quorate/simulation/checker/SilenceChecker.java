@@ -82,7 +82,7 @@ public final class SilenceChecker implements SimulationListener {
             case Event.Tick(long nowNanos, long _) ->
                 time.advance(nowNanos, 2 * settings.heartbeatNanos(), isDiskIdle());
             case Event.LogFlushed _, Event.EpochsSaved _, Event.LogTruncated _, Event.SnapshotInstalled _ ->
-                time.onDiskCompletion();
+                time.onDiskCompletion(isDiskIdle());
             case Event.FromLeader(LinkId link, var message) -> onLeaderPacket(link, message);
             case Event.FromLearner(LinkId _, PeerMessage.LearnerInfo info) -> awaited.remove(info.server());
             case Event.FromLearner(LinkId link, var _) -> onActivity(link);
@@ -121,7 +121,8 @@ public final class SilenceChecker implements SimulationListener {
 
     private void onEffect(Effect effect) {
         switch (effect) {
-            case Effect.StorageCommand _ when isDiskIdle() -> time.onDiskBusy();
+            case Effect.Append _, Effect.SaveEpochs _, Effect.TruncateLog _, Effect.InstallSnapshot _ ->
+                time.onDiskBusy();
             case Effect.ConnectToLeader(LinkId link, ServerId leader, long _) ->
                 following = new FollowerSilence(server, link, leader, time, settings);
             case Effect.ConnectToObserverMaster(LinkId link, ServerId master, long _) ->

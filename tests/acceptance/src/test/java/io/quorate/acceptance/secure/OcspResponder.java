@@ -12,7 +12,7 @@ import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.bouncycastle.asn1.x509.AccessDescription;
 import org.bouncycastle.asn1.x509.AuthorityInformationAccess;
@@ -35,7 +35,9 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 final class OcspResponder implements AutoCloseable {
     private final Authority authority;
     private final HttpServer server;
-    private final Set<BigInteger> revoked = ConcurrentHashMap.newKeySet();
+
+    /// With the time of each revocation. Java ignores one that is later than the start of its check.
+    private final Map<BigInteger, Date> revoked = new ConcurrentHashMap<>();
 
     OcspResponder(Authority authority) throws IOException {
         this.authority = authority;
@@ -59,7 +61,7 @@ final class OcspResponder implements AutoCloseable {
     }
 
     void revoke(X509Bundle certificate) {
-        revoked.add(certificate.getCertificate().getSerialNumber());
+        revoked.put(certificate.getCertificate().getSerialNumber(), Date.from(Instant.now()));
     }
 
     private void answer(HttpExchange exchange) throws IOException {
@@ -85,8 +87,9 @@ final class OcspResponder implements AutoCloseable {
         BasicOCSPRespBuilder answer = new BasicOCSPRespBuilder(new RespID(own.getSubject()));
         Date now = Date.from(Instant.now());
         for (Req asked : request.getRequestList()) {
-            boolean isRevoked = revoked.contains(asked.getCertID().getSerialNumber());
-            answer.addResponse(asked.getCertID(), isRevoked ? new RevokedStatus(now) : CertificateStatus.GOOD);
+            Date revokedAt = revoked.get(asked.getCertID().getSerialNumber());
+            answer.addResponse(
+                    asked.getCertID(), revokedAt == null ? CertificateStatus.GOOD : new RevokedStatus(revokedAt));
         }
         var signer = new JcaContentSignerBuilder("SHA256withECDSA")
                 .build(root.getKeyPair().getPrivate());

@@ -244,7 +244,7 @@ public final class ForkConfigs {
         return own.version() == firstVersion
                 && version.isAfter(history.lastLogged())
                 && isVoid
-                && isFromServingQuorum(leaders)
+                && own.isQuorum(peers.sideInEpochOf(leaders.vote()))
                 && theirs.members().containsKey(self);
     }
 

@@ -5,6 +5,7 @@ import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.ServerState;
+import io.quorate.protocol.peer.Vote;
 import io.quorate.replica.state.Membership;
 import io.quorate.replica.state.OwnFork;
 import io.quorate.replica.state.ReplicaClock;
@@ -150,6 +151,17 @@ final class ForkPeers {
                         peer.state() != ServerState.LOOKING && peer.leader().equals(leader))
                 .stream()
                 .map(Answer::voter)
+                .toList();
+    }
+
+    /// Like {@link #sideOf}, without the voters that follow the leader in a later epoch than that of `vote`. The
+    /// leader's notification is outdated if it needs these.
+    List<ServerId> sideInEpochOf(Vote vote) {
+        return sideOf(vote.leader()).stream()
+                .filter(voter -> {
+                    ElectionNotification last = lineage.lastOf(voter);
+                    return last == null || last.vote().peerEpoch() <= vote.peerEpoch();
+                })
                 .toList();
     }
 

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.quorate.simulation.plan.Plan;
 import io.quorate.simulation.plan.PlanText;
 import io.quorate.simulation.plan.StormGenerator;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +46,14 @@ class SimulationTest {
             Plan plan = StormGenerator.of(seed, 1 + (int) (seed % 7));
             assertThat(PlanText.read(PlanText.write(plan))).isEqualTo(plan);
         }
+    }
+
+    /// A new voter has lost its data. After a partition, it gets a notification that the leader sent before the change.
+    @Test
+    void aLateNotificationOfTheLeaderTakesNoConfigurationBack() throws IOException {
+        String plan = Files.readString(Path.of("src/test/resources/plans/late-notification-of-the-leader.txt"));
+
+        assertThat(Simulation.run(PlanText.read(plan)).failure()).isNull();
     }
 
     @Test

@@ -128,7 +128,7 @@ final class ClientConversationTest extends ClientPortFixture {
         assertThat(mailbox.nextOf(Event.ClientDisconnected.class).connection()).isEqualTo(client.id);
     }
 
-    /// The client would go on reading, and believe in its session meanwhile.
+    /// A client that still gets replies does not time out.
     @ParameterizedTest
     @ValueSource(ints = {1, 16})
     void theEndOfServiceDropsABacklog(int megabytes) throws Exception {

@@ -24,8 +24,8 @@ final class GracefulClose {
 
     private GracefulClose() {}
 
-    /// For a session that this server no longer renews. While replies arrive, its client believes that it holds its
-    /// locks. So a backlog is dropped, also the part in the kernel.
+    /// For a session that this server no longer renews. While replies arrive, its client does not time out, and keeps
+    /// using its locks. So a backlog is dropped, also the part in the kernel.
     static void resetUnlessFlushed(SocketChannel channel, BooleanSupplier isFlushed) {
         EventLoops.schedule(channel.eventLoop(), TimeUnit.MILLISECONDS.toNanos(URGENT_FLUSH_MILLIS), () -> {
             if (channel.isOpen() && !isFlushed.getAsBoolean()) {

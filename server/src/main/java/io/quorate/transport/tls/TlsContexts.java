@@ -144,7 +144,7 @@ final class TlsContexts {
     }
 
     /// Whether these stores complete a change of authority that `former` has prepared: `former` trusts the new keys,
-    /// and these stores no longer trust the former keys. Whoever has a certificate like those must stay out.
+    /// and these stores no longer trust the former keys. That authority must stay untrusted.
     boolean withdrawsAuthorityOf(TlsContexts former) {
         boolean trustsLess = former.trusted.entrySet().stream()
                 .anyMatch(store ->

@@ -35,6 +35,9 @@ public final class RejoinChecker implements SimulationListener {
     /// @param epoch its currentEpoch
     private record Loss(TxnHistory history, long epoch) {}
 
+    /// What a disk holds, as far as a synchronization changes it.
+    private record Position(Zxid zxid, long acceptedEpoch, long currentEpoch) {}
+
     private record LeaderLink(ServerId leader, LinkId link) {}
 
     private final ZabChecker zab;
@@ -47,8 +50,8 @@ public final class RejoinChecker implements SimulationListener {
     private final Set<ServerId> everDamaged = new HashSet<>();
     private final Set<ServerId> rejoining = new HashSet<>();
 
-    /// The rejoining servers that have begun to receive a leader's history.
-    private final Set<ServerId> admitted = new HashSet<>();
+    /// The rejoining servers that have begun to receive a leader's history, and what their disks held before.
+    private final Map<ServerId, Position> admitted = new HashMap<>();
 
     /// The rejoining servers that have accepted a roll call, and may vote for another server.
     private final Set<ServerId> supporters = new HashSet<>();
@@ -81,9 +84,14 @@ public final class RejoinChecker implements SimulationListener {
             begin(id, recovered.rejoin());
             return;
         }
+        if (server.isRolledBack()) {
+            // A disk that has written nothing since, not even the marker, is the same older copy as before.
+            admitted.remove(
+                    id, new Position(recovered.tree().zxid(), recovered.acceptedEpoch(), recovered.currentEpoch()));
+        }
         boolean hasWritten =
                 recovered.acceptedEpoch() > 0 || recovered.tree().zxid().isAfter(Zxid.ZERO);
-        if (admitted.contains(id) && hasWritten) {
+        if (admitted.containsKey(id) && hasWritten) {
             throw Guarantee.I_REJOIN.violation(
                     "server %s may vote with %s, but has not finished rejoining",
                     id, recovered.tree().zxid());
@@ -106,7 +114,7 @@ public final class RejoinChecker implements SimulationListener {
     public void stopped(ServerView server, String why, boolean powerLost) {
         supporters.remove(server.id());
         confirmations.keySet().removeIf(link -> link.leader().equals(server.id()));
-        if (admitted.contains(server.id())) {
+        if (admitted.containsKey(server.id())) {
             counters.count("rejoin: stopped after its admission");
         }
     }
@@ -131,7 +139,9 @@ public final class RejoinChecker implements SimulationListener {
             onLearnerPacket(server, link, message);
         }
         if (rejoining.contains(server.id()) && event instanceof Event.FromLeader(LinkId _, PeerMessage.LeaderInfo _)) {
-            admitted.add(server.id());
+            DiskChecker disk = server.disk;
+            admitted.putIfAbsent(
+                    server.id(), new Position(disk.history().zxid(), disk.acceptedEpoch(), disk.currentEpoch()));
             checkMarkerComesFirst(server, effects);
         } else if (event instanceof Event.NotificationReceived(ServerId from, var notification)) {
             checkRecognized(view, server, from, notification, effects);

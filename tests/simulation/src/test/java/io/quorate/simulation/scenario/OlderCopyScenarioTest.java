@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ErrorCode;
 import io.quorate.model.ServerId;
+import io.quorate.replica.Effect;
 import io.quorate.replica.GuardSettings;
 import io.quorate.replica.Rejoin;
 import io.quorate.simulation.world.Membership;
@@ -78,6 +79,29 @@ final class OlderCopyScenarioTest {
         }
 
         assertElectsNoLeaderWith(scenario, 2, withConfigFiles);
+    }
+
+    /// The copy is unchanged, so it starts as it did before, and the others reveal it again.
+    @Test
+    void aCopyIsRevealedAgainIfItsMarkerNeverReachedTheDisk() {
+        Scenario scenario = withCopy(0);
+        rollBackBehind(scenario, 2, true);
+        scenario.start(2, 3);
+        Match.Latch admission = scenario.watch(1, Match.emits(Effect.SaveEpochs.class));
+        scenario.launch(1);
+        scenario.until("server 1 is up", () -> scenario.isUp(1));
+        scenario.faults().slowDisk(1, 1_000_000);
+        scenario.until("server 1 is admitted", admission::hasMatched);
+        scenario.crash(1, 2, 3);
+        assertThat(scenario.disk(1).mayVote()).isTrue();
+        scenario.faults().repairDisk(1);
+
+        scenario.launch(1, 2);
+        scenario.until(
+                "server 1 is revealed",
+                () -> scenario.isUp(1) && scenario.status(1).rejoining().reason() == Rejoin.OUTDATED);
+
+        scenario.assertConvergesWith("/acknowledged");
     }
 
     @Test

@@ -221,6 +221,11 @@ public final class RecoveredHistoryChecker implements SimulationListener {
         }
         if (event instanceof Event.NotificationReceived(ServerId from, var notification)) {
             onReport(server, from, notification.report());
+        } else if (event instanceof Event.FromLeader(var _, PeerMessage.LeaderInfo leader)
+                && leader.newEpoch() < start.epoch()
+                && leaders.isEmpty()) {
+            // A majority serves, and the recovery has never had a leader. The operator may have abandoned it.
+            informed.remove(server.id());
         } else if (event instanceof Event.FromLearner(var _, PeerMessage.LearnerInfo info)) {
             onReport(server, info.server(), info.report());
         }

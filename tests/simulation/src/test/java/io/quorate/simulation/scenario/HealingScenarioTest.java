@@ -263,4 +263,29 @@ final class HealingScenarioTest {
         assertThat(scenario.status(1).counts().localSessions()).isZero();
         scenario.assertConvergesWith("/before");
     }
+
+    /// I-RECOVERED: the recovery has no leader yet, so it could be an abandoned one.
+    @Test
+    void aVoterReturnsToAMajorityThatHasNotLearnedOfTheRecovery() {
+        Scenario scenario = Scenario.of(5, settings -> settings.guards = new GuardSettings(true, 0))
+                .startAll();
+        scenario.client(5).create("/before");
+        assertThat(scenario.recover(List.of(1, 2, 3, 4))).isEqualTo(5);
+        scenario.start(2, 3, 4).start(1);
+        for (int server : List.of(2, 3, 4)) {
+            scenario.drop(
+                    server,
+                    what -> what instanceof Event.NotificationReceived(ServerId from, var _) && from.value() == 5);
+        }
+        Match.Latch superseded = scenario.watch(1, Match.emits(Effect.SaveRejoin.class));
+
+        scenario.launch(5);
+        scenario.until("server 1 has learned of the recovery", superseded::hasMatched);
+        scenario.awaitServing(1);
+        assertThat(scenario.tree(1).zxid().epoch()).isLessThan(1000);
+
+        scenario.clearRules();
+        scenario.assertConvergesWith("/before");
+        assertThat(scenario.tree(1).zxid().epoch()).isGreaterThan(1000);
+    }
 }

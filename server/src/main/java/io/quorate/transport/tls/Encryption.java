@@ -105,7 +105,7 @@ public record Encryption(@Nullable Certificates certificates, boolean alsoPlain,
     private static PendingTls accepting(Certificates keys, Channel channel, Executor executor) {
         // Read the address now: it may be unavailable if the channel closes during the wait.
         SocketAddress remote = channel.remoteAddress();
-        return new PendingTls(keys, () -> handler(keys, channel, remote, executor));
+        return new PendingTls(keys, () -> handler(keys, channel, remote, DeferredInputEnd.addTo(channel, executor)));
     }
 
     private static SslHandler handler(Certificates keys, Channel channel, SocketAddress address, Executor executor) {

@@ -87,6 +87,17 @@ final class ClientTlsTest extends OnTestbed {
         assertThat(server.ask("mntr")).contains("zk_unsuccessful_handshake\t3\n");
     }
 
+    /// The end of the input races with the check of the certificate, so one answer proves little.
+    @Test
+    void aWordIsAnsweredIfTheClientShutsDownItsOutputAfterIt() throws Exception {
+        Member _ = serve(Map.of());
+        var client = new TlsClient(authority.issue("CN=alice"), authority);
+
+        for (int i = 0; i < 10; i++) {
+            assertThat(client.askAndShutDown(securePort).text()).isEqualTo("imok");
+        }
+    }
+
     private void assertServed(X509Bundle own, int port) throws Exception {
         assertThat(new TlsClient(own, authority).ask(port).text()).isEqualTo("imok");
     }

@@ -28,10 +28,23 @@ record TlsClient(@Nullable X509Bundle own, Authority trustedAuthority) {
         return send("ruok", port);
     }
 
+    /// Like {@link #ask}, but shuts down the output first, as `ncat` does at the end of its input.
+    Answer askAndShutDown(int port) throws IOException, GeneralSecurityException {
+        return send("ruok", port, true);
+    }
+
     Answer send(String text, int port) throws IOException, GeneralSecurityException {
+        return send(text, port, false);
+    }
+
+    private Answer send(String text, int port, boolean shutsDown) throws IOException, GeneralSecurityException {
         try (SSLSocket socket = connect(port)) {
+            socket.setTcpNoDelay(true);
             socket.startHandshake();
             socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
+            if (shutsDown) {
+                socket.shutdownOutput();
+            }
             String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
             // With TLS 1.3 the client's handshake ends before the server has verified the client's certificate.
             if (answer.isEmpty()) {

@@ -59,6 +59,8 @@ final class DiskAdviceTest extends OnTestbed {
         server.start();
         server.awaitServing();
         StockClient client = testbed.connect(server);
+        // The first write of a standalone server needs space in dataDir.
+        client.create("/first");
         volume.fill();
         Flood.create(client.zk(), "/before", 100);
 

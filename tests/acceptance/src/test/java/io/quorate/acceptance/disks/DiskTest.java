@@ -1,6 +1,7 @@
 package io.quorate.acceptance.disks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.acceptance.harness.Agreement;
 import io.quorate.acceptance.harness.Ensemble;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.zookeeper.KeeperException.ConnectionLossException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -130,6 +132,29 @@ final class DiskTest extends OnTestbed {
             Eventually.passes("the client can write", () -> client.zk().setData("/a", new byte[] {1}, -1));
             assertThat(Agreement.assertSameTrees(ensemble).znodes()).hasSize(1 + 50 + 400);
         }
+    }
+
+    /// The first write is recorded in `dataDir`, so that an ensemble never drops it without notice.
+    @Test
+    @Tag("long")
+    void aStandaloneServerAcknowledgesNoFirstWriteThatItCannotRecord() throws Exception {
+        Member alone = testbed.ensemble(1, Map.of()).member(1);
+        Volume volume = testbed.volume(alone, VOLUME_KIB);
+        alone.setDirectories(alone.dataDirectory(), alone.directory().resolve("log"));
+        alone.start();
+        StockClient client = testbed.connect(alone);
+        volume.fill();
+
+        assertThatThrownBy(() -> client.create("/first")).isInstanceOf(ConnectionLossException.class);
+        assertThat(alone.awaitExit()).as(alone.lastLines()).isEqualTo(3);
+        assertThat(alone.logLines()).anyMatch(line -> line.matches(".*cannot write .*fork.*No space left on device"));
+
+        volume.makeRoom();
+        alone.start();
+        StockClient next = testbed.connect(alone);
+        next.create("/first");
+        volume.fill();
+        next.create("/second");
     }
 
     /// Uses a file size limit, which needs no permission to mount.

@@ -48,14 +48,18 @@ final class AdviceTest extends OnTestbed {
 
         Eventually.passes(
                 "the others are missed",
-                () -> assertThat(advice(first, ConditionKind.NOT_SERVING)).startsWith("Start the missing servers."));
+                () -> assertThat(advice(first, ConditionKind.NOT_SERVING))
+                        .containsSubsequence(
+                                "The connection with server 2 fails",
+                                "The connection with server 3 fails",
+                                "Start the missing servers."));
         assertThat(new Diagnoses(testbed, ensemble).run("doctor").out())
                 .contains("Start the others")
                 .doesNotContain("recover");
         ensemble.member(2).start();
         awaitEnd(first, ConditionKind.NOT_SERVING);
 
-        assertThat(advice(first, ConditionKind.VOTER_MISSING)).startsWith("Start what is down");
+        assertThat(advice(first, ConditionKind.VOTER_MISSING)).contains("Start what is down");
         assertThat(advice(first, ConditionKind.NO_SPARE_VOTER)).startsWith("Bring the other voters back");
         ensemble.member(3).start();
         awaitEnd(first, ConditionKind.VOTER_MISSING, ConditionKind.NO_SPARE_VOTER);

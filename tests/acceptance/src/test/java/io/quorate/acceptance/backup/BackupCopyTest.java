@@ -30,7 +30,10 @@ import org.junit.jupiter.api.Test;
 /// Types "Copy the backup to S3" of `docs/backup.md`, with rclone and the S3 server of SeaweedFS.
 @Tag("long")
 final class BackupCopyTest extends OnTestbed {
-    private static final int COPIES = 8;
+    private static final int MIN_COPIES = 8;
+
+    /// A slow machine needs more copies until the first chapter is full.
+    private static final int MAX_COPIES = 40;
 
     private final int s3Port = Ports.reserve();
 
@@ -127,7 +130,7 @@ final class BackupCopyTest extends OnTestbed {
             return client.zk().setData("/app", new byte[] {1}, -1);
         });
         Thread.ofVirtual().start(writer);
-        for (int i = 0; i < COPIES; i++) {
+        for (int i = 0; i < MIN_COPIES || (i < MAX_COPIES && !backup.output().contains("is full")); i++) {
             String _ = typed(blocks.getFirst()).run().succeeded();
             Testbed.remove(testbed.directory().resolve("fetched"));
             assertThat(typed(blocks.getLast()).run().succeeded()).contains("Can be restored");

@@ -6,10 +6,10 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.ChannelInputShutdownReadComplete;
-import io.quorate.transport.EventLoops;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 
 /// Runs the handshake tasks of an accepted connection, and holds back the end of its input until they have finished.
 ///
@@ -46,10 +46,18 @@ final class DeferredInputEnd extends ChannelInboundHandlerAdapter implements Exe
             try {
                 task.run();
             } finally {
-                EventLoops.execute(channel.eventLoop(), this::onTaskEnded);
+                reportTaskEnded();
             }
         });
         runningTasks++;
+    }
+
+    private void reportTaskEnded() {
+        try {
+            channel.eventLoop().execute(this::onTaskEnded);
+        } catch (RejectedExecutionException ignored) {
+            // The loop has shut down, and has closed the channel.
+        }
     }
 
     private void onTaskEnded() {

@@ -163,7 +163,11 @@ public final class ForkElection {
     }
 
     private boolean hasRivalQuorum(ForkRules rules) {
-        return peers.voters(peer -> peer.state() == ServerState.LEADING && !rules.isSharedBy(peer.answer())).stream()
+        return peers
+                .voters(peer -> peer.state() == ServerState.LEADING
+                        && !rules.isSharedBy(peer.answer())
+                        && !rules.isUnprovenCopyOf(peer.answer()))
+                .stream()
                 .anyMatch(leader ->
                         oracle.applies() || membership.configurations().isQuorumOfEither(peers.sideOf(leader.voter())));
     }
@@ -319,7 +323,14 @@ public final class ForkElection {
         return other != null
                 && other.fork().name() == fork.current().name()
                 && !isSharedBy(member)
+                && !isUnprovenCopyOf(member)
                 && fork.current().isSharedBy(other.fork());
+    }
+
+    /// Whether this server has followed the open fork of `member`, but cannot show that it has the same writes.
+    boolean isUnprovenCopyOf(@Nullable ServerId member) {
+        Answer other = peers.answerOf(member);
+        return other != null && rules().isUnprovenCopyOf(other);
     }
 
     /// Whether `member` has all that this server has acknowledged alone.

@@ -35,6 +35,20 @@ record ForkRules(Answer own) {
                 && (theirs.isBeyond(own.history()) || !other.hasOwnWrites() || new ForkRules(other).areWritesOn(own));
     }
 
+    /// Whether this server has only followed the fork of `other`, and cannot show that it has that server's writes:
+    /// the records of a snapshot's epochs are saved after the snapshot. It has nothing to give up for `other`.
+    boolean isUnprovenCopyOf(Answer other) {
+        HistorySummary history = own.history();
+        return fork().open()
+                && !fork().hasBase()
+                && !fork().written()
+                && fork().isSharedBy(other.fork())
+                && history.epoch() <= other.history().epoch()
+                && own.epochs().stream()
+                        .allMatch(start -> start.epoch() < history.last().epoch())
+                && !isSharedBy(other);
+    }
+
     /// Whether `other` has this fork's txns without its name, as when only snapshots and logs were copied. The tree
     /// shows that only if `other` cannot be a member of this server's former ensemble: this fork began with the
     /// history, or a member would have the history's id.

@@ -227,6 +227,7 @@ public final class Joining {
             right.endLocalSessions();
         }
         isUnproven = leavesFork
+                || forks.isUnprovenCopyOf(election.leader())
                 || (lineage.hasTxns() && (wasReplaced || (mayDiffer && !marks.isLastEpochKnownTo(election.leader()))));
     }
 

@@ -49,10 +49,6 @@ public final class RecoveredHistoryChecker implements SimulationListener {
     /// The servers whose disks have the recovered history.
     private final Set<ServerId> joined = new HashSet<>();
 
-    /// The servers that have installed a snapshot, and have not been synchronized since. They have no records of its
-    /// epochs, so they cannot prove to the next leader that they have its history.
-    private final Set<ServerId> unproven = new HashSet<>();
-
     /// The running servers to which a member has reported the recovery.
     private final Set<ServerId> informed = new HashSet<>();
 
@@ -147,9 +143,6 @@ public final class RecoveredHistoryChecker implements SimulationListener {
 
     @Override
     public void stored(ServerView server, Event answer) {
-        if (answer instanceof Event.SnapshotInstalled) {
-            unproven.add(server.id());
-        }
         if (answer instanceof Event.SnapshotInstalled(Zxid zxid) && isNew(zxid) && joined.add(server.id())) {
             counters.count("recovery: server joined");
         }
@@ -166,7 +159,6 @@ public final class RecoveredHistoryChecker implements SimulationListener {
             return;
         }
         if (roles.now(server.id()).broadcasting()) {
-            unproven.remove(server.id());
             commit(server, tree.zxid());
         } else if (roles.before(server.id()).isLeading()) {
             // It may have committed txns and stepped down in this step. Its tree now has uncommitted ones too.
@@ -208,13 +200,6 @@ public final class RecoveredHistoryChecker implements SimulationListener {
     }
 
     private void checkAbandoned(ServerView server, Event event) {
-        if (event instanceof Event.FromLeader(var _, PeerMessage.LeaderInfo leader)
-                && leader.newEpoch() >= start.epoch()
-                && server.tree().zxid().equals(Zxid.ZERO)
-                && unproven.remove(server.id())) {
-            // It has set its copy aside, to take the recovered history anew.
-            joined.remove(server.id());
-        }
         if (joined.contains(server.id())) {
             throw Guarantee.I_RECOVERED.violation(
                     "server %s returns to %s", server.id(), server.tree().zxid());

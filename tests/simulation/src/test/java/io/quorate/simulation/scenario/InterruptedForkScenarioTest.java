@@ -2,8 +2,12 @@ package io.quorate.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.peer.PeerMessage;
+import io.quorate.replica.Event;
+import io.quorate.replica.GuardSettings;
 import io.quorate.simulation.operator.Site.Advice;
 import io.quorate.simulation.operator.Software;
+import io.quorate.simulation.world.Membership;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -155,5 +159,39 @@ final class InterruptedForkScenarioTest {
                 Set.of(1),
                 1,
                 2);
+    }
+
+    /// I-EPOCH-PROMISE: the records of a snapshot's epochs come after it. Without them, the learner cannot show that
+    /// it has the writes of its idle leader. That is a reason for another snapshot, but not for lower epochs.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLearnerThatHasOnlyTheSnapshotOfAnOnlyVoterKeepsItsEpochs(boolean losesPower) {
+        Scenario scenario = Scenario.of(1, settings -> {
+                    settings.membership = new Membership(true, 1, 0, false, 0);
+                    settings.guards = new GuardSettings(true, 0);
+                })
+                .start(1);
+        ScriptedClient writer = scenario.client(1);
+        writer.create("/before");
+        writer.closeSession();
+        scenario.restart(1);
+        scenario.client(1).closeSession();
+        scenario.dropFirst(2, Match.receives(PeerMessage.NewLeader.class));
+        Match.Latch installed = scenario.watch(2, Match.handles(Event.SnapshotInstalled.class));
+        scenario.launch(2);
+        scenario.until("server 2 has the snapshot", installed::hasMatched);
+        Match.Latch takesAnother = scenario.watch(2, Match.receives(PeerMessage.Snap.class));
+
+        if (losesPower) {
+            scenario.restart(2);
+        } else {
+            scenario.isolate(2);
+            scenario.awaitLooking(2);
+            scenario.heal();
+            scenario.awaitServing(2);
+        }
+
+        assertThat(takesAnother.hasMatched()).isTrue();
+        scenario.assertConvergesWith("/before");
     }
 }

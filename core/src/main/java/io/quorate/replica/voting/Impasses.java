@@ -2,6 +2,7 @@ package io.quorate.replica.voting;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.ServerState;
@@ -61,7 +62,8 @@ record Impasses(
         }
         boolean isFork = fork.isOpen() && !right.isRejoining();
         // The answer of a voter that has left since still holds, but the operator cannot use that voter.
-        RollCall call = lineage.rollCall(own, report.get(), peers, voter -> isFork && peers.answerOf(voter) == null);
+        RollCall call = lineage.rollCall(
+                own, report.get(), peers, voter -> isFork ? peers.answerOf(voter) == null : mayHaveRejoined(voter));
         if (membership.configurations().isVoter(self) && call.isNeeded() && call.impasse(mayStartEmpty) == null) {
             lineage.onRollCall(call);
             if (isFork) {
@@ -72,6 +74,12 @@ record Impasses(
         }
         RollCall running = lineage.rollCall(own, report.get(), peers, election::isDisconnected);
         return running.isAwaited() ? running.impasse(mayStartEmpty) : null;
+    }
+
+    /// A voter that has left without data may have got it since, from a server that has now lost it.
+    private boolean mayHaveRejoined(ServerId voter) {
+        ElectionNotification last = lineage.lastOf(voter);
+        return election.isDisconnected(voter) && last != null && last.report().rejoining();
     }
 
     /// The voters that serve a fork with other members, and their leader. They run already, so the advice to start

@@ -288,4 +288,31 @@ final class HealingScenarioTest {
         scenario.assertConvergesWith("/before");
         assertThat(scenario.tree(1).zxid().epoch()).isGreaterThan(1000);
     }
+
+    /// I-REJOIN: server 2 has rejoined unseen by server 1, so it could have txns that the running servers lack.
+    @Test
+    void aRollCallWaitsForAVoterThatWasEmptyWhenItLeft() {
+        Scenario scenario = Scenario.of(5, settings -> settings.guards = new GuardSettings(true, 0))
+                .startAll();
+        scenario.client(5).create("/before");
+        scenario.pass(5);
+        scenario.crashAll();
+        scenario.faults().data().wipe(1);
+        scenario.faults().data().wipe(2);
+        scenario.launch(1, 2);
+        scenario.pass(5);
+        scenario.isolate(1);
+        scenario.start(2, 3, 4, 5).pass(5);
+        scenario.crash(2, 3);
+        scenario.faults().data().wipe(3);
+        scenario.awaitLooking(4);
+        scenario.awaitLooking(5);
+
+        scenario.heal();
+        scenario.launch(3);
+        scenario.pass(120);
+
+        assertThat(List.of(1, 3, 4, 5)).noneMatch(scenario::isServing);
+        scenario.start(2).assertConvergesWith("/before");
+    }
 }

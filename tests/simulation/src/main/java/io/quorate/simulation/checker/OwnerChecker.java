@@ -25,14 +25,16 @@ final class OwnerChecker implements SimulationListener {
 
     private record Route(ServerId server, LinkId link) {}
 
-    // Never iterated, so hash order cannot affect a run.
+    // Hash order cannot affect a run.
     private final Set<SessionId> resumed = new HashSet<>();
     private final Map<WriteId, Route> firstRoutes = new HashMap<>();
     private final Map<ServerId, LinkId> currentLinks = new HashMap<>();
+    private final Set<Route> lostByZooKeepers = new HashSet<>();
 
     @Override
     public void stopped(ServerView server, String why, boolean powerLost) {
         currentLinks.remove(server.id());
+        lostByZooKeepers.removeIf(route -> route.server().equals(server.id()));
     }
 
     @Override
@@ -41,11 +43,17 @@ final class OwnerChecker implements SimulationListener {
             resumed.add(handshake.request().session());
         } else if (event instanceof Event.LeaderConnected(LinkId link)) {
             currentLinks.put(server.id(), link);
+        } else if (event instanceof Event.LinkLost(LinkId link) && server.isForeign()) {
+            lostByZooKeepers.add(new Route(server.id(), link));
         }
         for (Effect effect : effects) {
             if (effect instanceof Effect.SendToPeer(LinkId link, PeerMessage.Forward forward)
                     && !resumed.contains(forward.session())) {
                 firstRoutes.putIfAbsent(new WriteId(forward.session(), forward.cxid()), new Route(server.id(), link));
+            } else if (effect instanceof Effect.SendToPeer(LinkId link, PeerMessage.Revalidated revalidated)
+                    && lostByZooKeepers.contains(new Route(server.id(), link))) {
+                // Each link has its own thread in ZooKeeper. A late one gives the session to a link that is gone.
+                resumed.add(revalidated.session());
             }
         }
     }

@@ -10,6 +10,7 @@ import io.quorate.simulation.world.Machine;
 import io.quorate.simulation.world.ServerView;
 import io.quorate.simulation.world.SimulationListener;
 import io.quorate.simulation.world.World;
+import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -47,6 +48,10 @@ public final class RollCallChecker implements SimulationListener {
 
     private void check(ServerView server, Zxid chosen) {
         if (!losses.mayHaveLostMajority()) {
+            if (isJoiningWithoutIntactQuorum(server)) {
+                // No member counts its vote, so the choice excuses no lost write.
+                return;
+            }
             throw Guarantee.I_REJOIN.violation(
                     "server %s goes on from %s, although a quorum has its data", server.id(), chosen);
         }
@@ -67,5 +72,14 @@ public final class RollCallChecker implements SimulationListener {
             world.counters().count("rejoin: roll call without committed txns");
             onWritesLost.run();
         }
+    }
+
+    /// A new server's `zoo.cfg` lists the voters and itself. One empty voter of three and an empty new server are
+    /// half of that list.
+    private boolean isJoiningWithoutIntactQuorum(ServerView server) {
+        EnsembleConfig own = server.configurations().current();
+        return own.version() == 0
+                && !world.operatorView().newest().isVoter(server.id())
+                && !losses.isIntactQuorumOf(own);
     }
 }

@@ -344,6 +344,10 @@ public final class DataLoss {
         return mayHaveLostMajority;
     }
 
+    public boolean isIntactQuorumOf(EnsembleConfig config) {
+        return config.isQuorum(ids(DataLoss::mayVote));
+    }
+
     /// Whether so many servers cannot vote that only a recovery helps.
     public boolean isMajorityLost() {
         return isOnlyHealingServers() && !isQuorumEverywhere(ids(DataLoss::mayVote));

@@ -9,7 +9,6 @@ import io.quorate.client.ReadWriteLock;
 import io.quorate.harness.Eventually;
 import io.quorate.recipe.QueueNames;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
@@ -131,8 +130,7 @@ final class MixedContendersTest extends OnBothServers {
         FaultyLink link = link();
         var client = closing(CuratorFrameworkFactory.newClient(link.proxy.address(), new RetryNTimes(100, 100)));
         client.start();
-        LongSupplier first = () ->
-                czxid(() -> path + "/" + Collections.min(children(path), Comparator.comparingLong(QueueNames::number)));
+        LongSupplier first = () -> czxid(this::firstForCurator);
         Library library = random -> switch (pair) {
             case LEADER_LATCH -> new Attempt(AnyLock.ofLatch(client, path, first), false, false, null);
             case LEADER_SELECTOR -> new Attempt(AnyLock.ofSelector(client, path, first), false, false, null);
@@ -151,6 +149,15 @@ final class MixedContendersTest extends OnBothServers {
             return client.getZookeeperClient().getZooKeeper().getSessionId();
         };
         return new Client("theirs", link, library, session, new AtomicInteger());
+    }
+
+    /// Curator does not wait for a znode with kazoo's name, which remains when the operator has deleted its twin.
+    private String firstForCurator() throws Exception {
+        return children(path).stream()
+                .filter(name -> !name.contains("__lock__"))
+                .min(Comparator.comparingLong(QueueNames::number))
+                .map(name -> path + "/" + name)
+                .orElseThrow();
     }
 
     /// Zero if the znode is gone, which only a fault excuses.

@@ -185,7 +185,8 @@ final class LockUsers implements LockClient.Observer {
                 && status.learners().connected() == 0;
         if (!waits) {
             discoveryMillis.remove(machine);
-        } else if (discoveryMillis.merge(machine, SAMPLE_MILLIS, Long::sum) > MAX_DISCOVERY_MILLIS) {
+        } else if (!machine.isFrozen()
+                && discoveryMillis.merge(machine, SAMPLE_MILLIS, Long::sum) > MAX_DISCOVERY_MILLIS) {
             throw Guarantee.I_LIVENESS.violation("server %s keeps leading without followers", machine.id());
         }
     }

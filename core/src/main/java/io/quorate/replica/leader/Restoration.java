@@ -32,8 +32,11 @@ public final class Restoration {
     public static Tree of(
             Tree snapshot, Settings settings, History history, Membership membership, ReplicaClock clock) {
         Tree current = history.preparedTree();
-        Zxid last = history.lastLogged();
         boolean standalone = settings.standalone();
+        // The epoch may have no txn yet, and a former leader may have logged the next zxids of its own epoch.
+        Zxid last = standalone
+                ? history.lastLogged()
+                : Zxid.max(history.lastLogged(), Zxid.startOf(history.currentEpoch()));
         Tree tree = standalone && snapshot.zxid().isAfter(last) ? snapshot : snapshot.withZxid(last.next());
         for (Map.Entry<SessionId, Integer> liveSession : current.sessions()) {
             SessionId session = liveSession.getKey();

@@ -16,6 +16,7 @@ import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Keeps the configurations of a fork from spreading. Their versions have the fork's epochs, so they would replace
 /// the ensemble's configuration.
@@ -32,8 +33,10 @@ public final class ForkConfigs {
     private final long firstVersion;
 
     /// A version that a notification has shown to be void. Another server may still send it. If a quorum
-    /// serves with it, that notification was outdated.
+    /// serves with it, or the sender of that notification leads with it, the notification was outdated.
     private long refutedVersion;
+
+    private @Nullable ServerId refuter;
 
     /// @param hasYieldedTo whether this server has given up its history for the one in that report
     ForkConfigs(
@@ -109,6 +112,10 @@ public final class ForkConfigs {
 
     /// A follower may have another version than its leader, and counts only if this server cannot ask that leader.
     private boolean speaksForLeader(ServerId from, ElectionNotification notification) {
+        if (from.equals(refuter) && notification.state() == ServerState.LEADING) {
+            // The outdated members may have replaced this server's, and too few of them may be left for a quorum.
+            return true;
+        }
         ServerId leader = notification.vote().leader();
         return isFromServingQuorum(notification)
                 && (leader.equals(from) || !membership.configurations().isVoter(leader));
@@ -182,7 +189,10 @@ public final class ForkConfigs {
         } else if (yieldsToLowerVersion(notification) || isAbandonedBy(from, notification)) {
             membership.forgetVersion();
         }
-        refutedVersion = membership.config().version() < version ? version : refutedVersion;
+        if (membership.config().version() < version) {
+            refutedVersion = version;
+            refuter = from;
+        }
     }
 
     /// Whether a leader has a lower version, and this server's version is of no use. That leader would

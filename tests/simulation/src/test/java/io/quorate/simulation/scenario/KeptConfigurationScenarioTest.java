@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ErrorCode;
 import io.quorate.model.Zxid;
+import io.quorate.replica.Event;
+import io.quorate.simulation.operator.Members;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.List;
@@ -84,6 +86,33 @@ final class KeptConfigurationScenarioTest {
 
         site.setCutOff(1, false);
         ensemble.assertServe(Set.of(1), 1, 2, 3);
+    }
+
+    /// On a new connection the leader repeats its last notification, which still has the replaced voter.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anObserverWithoutItsDataJoinsAfterAVoterWasReplaced(boolean isRestored) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(true, new Members(List.of(2, 3), List.of(1))).begun();
+        SimulatedSite site = ensemble.site;
+        IntConsumer backup = site.backUp(3);
+        site.configure(4, new Members(List.of(2, 3, 4), List.of(1)));
+        ensemble.serve(4);
+        assertThat(site.reconfigure(3, new Members(List.of(3, 4), List.of(1)))).isTrue();
+        ensemble.stop(2);
+        ensemble.write(3, 2);
+
+        if (isRestored) {
+            ensemble.fill(backup, 1);
+        } else {
+            ensemble.empty(1);
+        }
+        // An answer would take the place of that notification.
+        site.scenario().drop(3, Match.handles(Event.NotificationReceived.class));
+        ensemble.start(1);
+        site.scenario().pass(5);
+        site.scenario().clearRules();
+
+        ensemble.assertServe(Set.of(1, 2), 1, 3, 4);
     }
 
     /// Two empty servers may have begun by mistake, and must not outrank the third by their epoch.

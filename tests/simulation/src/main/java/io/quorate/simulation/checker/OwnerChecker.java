@@ -25,7 +25,7 @@ final class OwnerChecker implements SimulationListener {
 
     private record Route(ServerId server, LinkId link) {}
 
-    // Hash order cannot affect a run.
+    // No result depends on the order of these collections, so hash order keeps a run repeatable.
     private final Set<SessionId> resumed = new HashSet<>();
     private final Map<WriteId, Route> firstRoutes = new HashMap<>();
     private final Map<ServerId, LinkId> currentLinks = new HashMap<>();

@@ -74,8 +74,8 @@ public final class RollCallChecker implements SimulationListener {
         }
     }
 
-    /// A new server's `zoo.cfg` lists the voters and itself. One empty voter of three and an empty new server are
-    /// half of that list.
+    /// A new server's `zoo.cfg` lists the voters and itself, as does that of a removed server that is added again. One
+    /// empty voter of three and such a server are half of that list.
     private boolean isJoiningWithoutIntactQuorum(ServerView server) {
         EnsembleConfig own = server.configurations().current();
         return own.version() == 0

@@ -4,6 +4,7 @@ import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.simulation.operator.Site;
+import io.quorate.storage.directory.LogLocation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -120,6 +121,13 @@ final class MachineFiles {
                 return Optional.empty();
             }
         });
+    }
+
+    /// Whether these files name a separate `dataLogDir`, but include no txn log.
+    static boolean lacksItsLog(Map<Path, String> contents) {
+        List<String> names =
+                contents.keySet().stream().map(MachineFiles::nameOf).toList();
+        return names.contains(LogLocation.NAME) && names.stream().noneMatch(name -> name.startsWith("log."));
     }
 
     void write(Map<Path, String> contents) {

@@ -18,6 +18,7 @@ import io.quorate.simulation.operator.Sequence;
 import io.quorate.simulation.operator.Site;
 import io.quorate.simulation.operator.Software;
 import io.quorate.simulation.report.Counters;
+import io.quorate.storage.directory.LogLocation;
 import io.quorate.storage.directory.RejoinFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -343,7 +344,13 @@ final class RealSite implements Site, AutoCloseable {
         Map<Path, String> contents = machine(server).files.contents();
         return target -> {
             note(target, "COPY of " + server + ": " + contents.keySet());
-            machine(target).files.write(contents);
+            MachineFiles files = machine(target).files;
+            files.write(contents);
+            if (target != server && MachineFiles.lacksItsLog(contents)) {
+                // As the manual says. The file names the other server's log, which all servers here can see.
+                counters.count(OperatorRun.EXEMPT + "logLocation deleted from a clone without a txn log");
+                files.delete(LogLocation.NAME::equals);
+            }
         };
     }
 

@@ -60,12 +60,14 @@ public final class Member {
     private @Nullable Path release;
     private boolean forked = ALL_FORKED;
     private boolean changedFlavor;
+    private volatile Flavor lastStarted;
 
     /// @param host the address at which its peers reach it
     Member(int id, Path directory, Flavor flavor, String host) {
         this.files = new ServerFiles(id, directory);
         this.host = host;
         this.flavor = flavor;
+        this.lastStarted = flavor;
         this.dataDirectory = directory.resolve("data");
     }
 
@@ -225,6 +227,7 @@ public final class Member {
     public void start(Flavor flavor) {
         requireStopped();
         changedFlavor |= flavor != this.flavor;
+        lastStarted = flavor;
         if (release != null && flavor == Flavor.QUORATE) {
             startFrom(release);
         } else if (forked || !environment.isEmpty() || !flavor.canBeEmbedded()) {
@@ -237,6 +240,7 @@ public final class Member {
     /// Starts a process of the release of Quorate that is unpacked in `home`.
     public void startFrom(Path home) {
         requireStopped();
+        lastStarted = Flavor.QUORATE;
         fork(Flavor.QUORATE, Flavor.ofQuorate(home, config()));
     }
 
@@ -414,6 +418,11 @@ public final class Member {
 
     public boolean is(Mode mode) {
         return mode().equals(Optional.of(mode));
+    }
+
+    /// ZooKeeper's leader answers the `sync` of its own clients at once, even if a follower has applied more txns.
+    public boolean mayAnswerSyncEarly() {
+        return lastStarted != Flavor.QUORATE && is(Mode.LEADER);
     }
 
     public void awaitMode(Mode mode) {

@@ -81,7 +81,7 @@ public final class Load implements AutoCloseable {
                 activities,
                 watched,
                 Ledger.ofChain("2", open("ledger-2"), writeMicros::recordValue),
-                new Watches(watched, open("watcher"), readMicros),
+                new Watches(ensemble, watched, open("watcher"), readMicros),
                 new Branches(treeWriter),
                 locks,
                 services);

@@ -2,7 +2,10 @@ package io.quorate.acceptance.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.TreeImage;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// Follows a ledger from another session. Reads never go back, a read after `sync` is current, a watch fires before a
 /// reply shows its change, and a persistent watch reports each entry.
 final class Watches implements Activity {
+    private final Ensemble ensemble;
     private final Ledger ledger;
     private final Session session;
     private final Recorder latencyMicros;
@@ -47,7 +51,8 @@ final class Watches implements Activity {
     /// @param fired whether the event has arrived before the reply
     private record Reply(Code code, int version, boolean fired) {}
 
-    Watches(Ledger ledger, Session session, Recorder latencyMicros) {
+    Watches(Ensemble ensemble, Ledger ledger, Session session, Recorder latencyMicros) {
+        this.ensemble = ensemble;
         this.ledger = ledger;
         this.session = session;
         this.latencyMicros = latencyMicros;
@@ -89,9 +94,10 @@ final class Watches implements Activity {
         int acknowledged = ledger.applied();
         zk.sync(ledger.head());
         Reply reply = read(zk, watch);
-        assertThat(reply.version())
-                .as("the version after a sync, compared with the writes that were acknowledged before")
-                .isGreaterThanOrEqualTo(acknowledged);
+        if (reply.version() < acknowledged && !isServedByZooKeeperLeader(zk)) {
+            throw new AssertionError("a read after a sync shows %d writes, but %d were acknowledged before"
+                    .formatted(reply.version(), acknowledged));
+        }
         if (reply.fired()) {
             pending = null;
         } else {
@@ -100,6 +106,16 @@ final class Watches implements Activity {
                     .isEqualTo(watch.version);
         }
         return reply.version();
+    }
+
+    private boolean isServedByZooKeeperLeader(ZooKeeper zk) throws IOException {
+        String connection = "sid=0x%x,".formatted(zk.getSessionId());
+        for (Member member : ensemble.members()) {
+            if (member.mayAnswerSyncEarly() && member.ask("cons").contains(connection)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// The client delivers events and the replies to asynchronous calls on one thread, in the order of their arrival.

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
-import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.StockClient;
@@ -79,7 +78,7 @@ final class ClientFeatures {
             for (StockClient reader : readers) {
                 String root = create(writer.zk(), "/pair-", CreateMode.PERSISTENT_SEQUENTIAL);
                 var pair = new ClientPair(
-                        writer.zk(), reader.zk(), root, leader.flavor() != Flavor.QUORATE && reader.equals(atLeader));
+                        writer.zk(), reader.zk(), root, reader.equals(atLeader) && leader.mayAnswerSyncEarly());
                 pair.sync();
                 exchange.accept(pair);
             }

@@ -86,8 +86,9 @@ final class Backups {
         assertSame(image, TreeImage.of(ApacheReader.restore(copy).tree()), "the files restored at " + moment);
         copy.start();
         Mode _ = copy.awaitServing();
-        assertSame(
-                Load.durablePart(image), Load.durablePart(TreeImage.through(copy)), "a server restored at " + moment);
+        // A session that expires takes its znodes away from under the reader.
+        TreeImage served = Eventually.yields("the copy's tree is read", () -> Optional.of(TreeImage.through(copy)));
+        assertSame(Load.durablePart(image), Load.durablePart(served), "a server restored at " + moment);
         copy.kill();
     }
 

@@ -123,6 +123,7 @@ final class MigrateCommandTest extends OnTestbed {
     }
 
     @Test
+    @Tag("long")
     void serversOfThisMachineAreFoundByTheirConfigurations() throws Exception {
         Ensemble ensemble = testbed.ensemble(2, APACHE, Map.of()).asProcesses().start();
         List<Path> configs = ensemble.members().stream().map(Member::config).toList();

@@ -113,6 +113,7 @@ final class BackupManualTest extends OnTestbed {
     }
 
     @Test
+    @Tag("long")
     void aDeleteallIsUndone() throws Exception {
         install();
         String[] sections = Files.readString(home(1).resolve("docs/backup.md")).split("\n## ", -1);

@@ -84,6 +84,7 @@ final class OneAddressTest extends OnTestbed {
 
     /// As in the tutorial, the `server.N` lines have no client ports, and only the default words are allowed.
     @Test
+    @Tag("long")
     void everyCommandFindsTheEnsembleInEveryWay() throws Exception {
         Ensemble ensemble = testbed.ensemble(
                         3,

@@ -31,6 +31,7 @@ final class SecuredToolsTest extends OnTestbed {
     }
 
     @Test
+    @Tag("long")
     void toolsWorkWithEveryProtectionAtOnce() throws Exception {
         SecuredEnsemble ensemble = start(Protection.EVERYTHING);
         SecuredCommands commands = new SecuredCommands(ensemble);

@@ -227,12 +227,12 @@ public final class Member {
     public void start(Flavor flavor) {
         requireStopped();
         changedFlavor |= flavor != this.flavor;
-        lastStarted = flavor;
         if (release != null && flavor == Flavor.QUORATE) {
             startFrom(release);
         } else if (forked || !environment.isEmpty() || !flavor.canBeEmbedded()) {
             fork(flavor, flavor.command(config()));
         } else {
+            lastStarted = flavor;
             server = new EmbeddedServer(flavor, config(), log(), propertiesFor(flavor));
         }
     }
@@ -240,7 +240,6 @@ public final class Member {
     /// Starts a process of the release of Quorate that is unpacked in `home`.
     public void startFrom(Path home) {
         requireStopped();
-        lastStarted = Flavor.QUORATE;
         fork(Flavor.QUORATE, Flavor.ofQuorate(home, config()));
     }
 
@@ -271,6 +270,7 @@ public final class Member {
     }
 
     private void fork(Flavor flavor, Command command) {
+        lastStarted = flavor;
         var variables = new HashMap<>(environment);
         propertiesFor(flavor)
                 .forEach((name, value) ->

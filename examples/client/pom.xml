@@ -13,7 +13,7 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-client-portable</artifactId>
-      <version>0.6.0</version>
+      <version>0.7.0</version>
     </dependency>
   </dependencies>
   <build>

@@ -29,7 +29,7 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-spring-boot-starter</artifactId>
-      <version>0.6.0</version>
+      <version>0.7.0</version>
     </dependency>
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>

@@ -46,7 +46,7 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-test</artifactId>
-      <version>0.6.0</version>
+      <version>0.7.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

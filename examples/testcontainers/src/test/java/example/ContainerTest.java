@@ -17,7 +17,7 @@ import org.testcontainers.junit.jupiter.Testcontainers;
 class ContainerTest {
     /** Only the image's name differs from a test with ZooKeeper. */
     @Container
-    static final GenericContainer<?> SERVER = new GenericContainer<>("quorate:0.6.0")
+    static final GenericContainer<?> SERVER = new GenericContainer<>("quorate:0.7.0")
             .withExposedPorts(2181)
             .waitingFor(Wait.forLogMessage(".*binding to port.*", 1));
 

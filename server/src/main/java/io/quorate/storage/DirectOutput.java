@@ -87,7 +87,7 @@ final class DirectOutput implements Disk.Output {
             if (!FILE_SYSTEMS.contains(store.type()) || BLOCK_BYTES % store.getBlockSize() != 0) {
                 return null;
             }
-            channel = FileChannel.open(
+            channel = RestrictedFiles.open(
                     path,
                     StandardOpenOption.WRITE,
                     StandardOpenOption.CREATE,

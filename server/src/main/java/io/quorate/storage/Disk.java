@@ -50,6 +50,9 @@ public interface Disk {
         return create(file);
     }
 
+    /// Gives `file` the permissions and the owners of `model`, as far as the disk has them and permits it.
+    default void copyAccess(Path model, Path file) {}
+
     /// Opens an existing file for writing at `offset`.
     Output open(Path file, long offset) throws IOException;
 

@@ -66,6 +66,11 @@ public abstract class ForwardingDisk implements Disk {
     }
 
     @Override
+    public void copyAccess(Path model, Path file) {
+        disk.copyAccess(model, file);
+    }
+
+    @Override
     public Output open(Path file, long offset) throws IOException {
         return disk.open(file, offset);
     }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The local file system.
+/// The local file system. It creates {@link RestrictedFiles}.
 public final class RealDisk implements Disk {
     /// The JDK copies each write through a per-thread native buffer. This limits the size of that buffer.
     private static final int MAX_WRITE_BYTES = 512 * 1024;
@@ -67,14 +67,19 @@ public final class RealDisk implements Disk {
 
     @Override
     public void createDirectories(Path directory) throws IOException {
+        createDirectories(directory, true);
+    }
+
+    /// Parents get the usual permissions: other users' scripts read `myid` and the pid file in `dataDir`.
+    private void createDirectories(Path directory, boolean isRestricted) throws IOException {
         if (Files.isDirectory(directory)) {
             return;
         }
         Path parent = directory.toAbsolutePath().getParent();
         if (parent != null) {
-            createDirectories(parent);
+            createDirectories(parent, false);
         }
-        Files.createDirectories(directory);
+        RestrictedFiles.createDirectory(directory, isRestricted);
         if (parent != null) {
             syncDirectory(parent);
         }
@@ -104,8 +109,7 @@ public final class RealDisk implements Disk {
     }
 
     private static Map<String, Object> unixAttributes(Path file, String names) throws IOException {
-        boolean isUnix = file.getFileSystem().supportedFileAttributeViews().contains("unix");
-        return isUnix ? Files.readAttributes(file, "unix:" + names) : Map.of();
+        return RestrictedFiles.isUnix(file) ? Files.readAttributes(file, "unix:" + names) : Map.of();
     }
 
     @Override
@@ -123,8 +127,17 @@ public final class RealDisk implements Disk {
 
     @Override
     public Output create(Path file) throws IOException {
-        return new RealOutput(FileChannel.open(
+        if (Files.isRegularFile(file) && isShared(file)) {
+            // The truncation would also empty the file in a backup by hard links.
+            Files.delete(file);
+        }
+        return new RealOutput(RestrictedFiles.open(
                 file, StandardOpenOption.WRITE, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING));
+    }
+
+    @Override
+    public void copyAccess(Path model, Path file) {
+        RestrictedFiles.copyAccess(model, file);
     }
 
     @Override
@@ -204,7 +217,7 @@ public final class RealDisk implements Disk {
     @Override
     public @Nullable Closeable lock(Path file) throws IOException {
         if (!ForeignFiles.isReadOnly(file)) {
-            return tryLock(FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.CREATE), false);
+            return tryLock(RestrictedFiles.open(file, StandardOpenOption.WRITE, StandardOpenOption.CREATE), false);
         }
         // Replacing the file would let two servers lock different files.
         Closeable second = lock(file.resolveSibling(file.getFileName() + ForeignFiles.SECOND_LOCK_SUFFIX));

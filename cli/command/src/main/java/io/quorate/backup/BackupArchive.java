@@ -4,9 +4,9 @@ import io.quorate.command.CommandException;
 import io.quorate.command.LocalFiles;
 import io.quorate.command.PointInTime;
 import io.quorate.command.Progress;
+import io.quorate.storage.RestrictedFiles;
 import io.quorate.storage.directory.DataDirectory;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -117,28 +117,11 @@ record BackupArchive(Path directory) implements StoredHistory {
         LocalFiles.deleteAll(doomed);
     }
 
-    /// After a run as root, the job of the directory's owner must be able to continue.
-    void passToOwner() throws IOException {
-        if (System.getProperty("user.name").equals("root")
-                && Files.isDirectory(directory)
-                && !Files.getOwner(directory).getName().equals("root")) {
-            for (Chapter chapter : chapters()) {
-                for (Path file : LocalFiles.withContent(chapter.directory())) {
-                    LocalFiles.passToOwnerOfDirectory(file);
-                }
-            }
+    /// Earlier releases have left their chapters readable by all users.
+    void restrict() throws IOException {
+        for (Chapter chapter : chapters()) {
+            boolean unused = RestrictedFiles.restrict(chapter.directory());
         }
-    }
-
-    /// For a command that a signal ends.
-    void passToOwnerAtExit() {
-        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> {
-            try {
-                passToOwner();
-            } catch (IOException ignored) {
-                // The owner's next backup names the files and the remedy.
-            }
-        }));
     }
 
     CommandException noBackup() {

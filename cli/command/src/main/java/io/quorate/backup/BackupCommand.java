@@ -118,13 +118,9 @@ public final class BackupCommand extends Subcommand {
         try (Progress progress = Progress.onTerminal()) {
             var report = new BackupReport(progress, news, warnings);
             BackupSource source = BackupSource.of(ensemble.target(), report);
-            if (follow) {
-                archive.passToOwnerAtExit();
-            }
+            archive.restrict();
             try (var writer = new ArchiveWriter(archive, limits, report)) {
                 return source.copyTo(writer, follow);
-            } finally {
-                archive.passToOwner();
             }
         }
     }

@@ -1,7 +1,6 @@
 package io.quorate.recover;
 
 import io.quorate.command.CommandException;
-import io.quorate.command.LocalFiles;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.runtime.configuration.ConfigText;
 import io.quorate.runtime.configuration.InvalidConfigException;
@@ -17,8 +16,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFileAttributes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -90,12 +87,9 @@ record MembersChange(
             MembershipFiles files = new MembershipFiles(new RealDisk(), membership.self(), file);
             if (dynamic) {
                 files.save(Configurations.of(after));
-                LocalFiles.passToOwnerOfDirectory(Path.of(file + ".dynamic." + Long.toHexString(after.version())));
-                LocalFiles.passToOwnerOfDirectory(file);
             } else {
                 files.saveStatic(after);
             }
-            restoreAccess(file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -126,17 +120,6 @@ record MembersChange(
             }
             Files.move(unfinished, copy(), StandardCopyOption.ATOMIC_MOVE);
             new RealDisk().syncDirectory(copy().resolveSibling("."));
-        }
-    }
-
-    /// The file may hold passwords, and the server may run as another user.
-    private void restoreAccess(Path written) throws IOException {
-        PosixFileAttributeView view = Files.getFileAttributeView(written, PosixFileAttributeView.class);
-        if (view != null && Files.exists(copy())) {
-            PosixFileAttributes before = Files.readAttributes(copy(), PosixFileAttributes.class);
-            view.setPermissions(before.permissions());
-            view.setOwner(before.owner());
-            view.setGroup(before.group());
         }
     }
 }

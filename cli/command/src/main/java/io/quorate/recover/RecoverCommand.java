@@ -23,7 +23,6 @@ import io.quorate.storage.directory.StorageSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -100,8 +99,6 @@ public final class RecoverCommand extends Subcommand {
             }
             try (Survivor survivor = open(config)) {
                 return recover(server, config, survivor);
-            } finally {
-                passFilesToServer(config);
             }
         } catch (IOException e) {
             return fail(1, "Cannot use the files of " + file + ": " + e);
@@ -254,20 +251,6 @@ public final class RecoverCommand extends Subcommand {
         if (free < needed) {
             throw new CommandException("The new snapshot needs about " + needed + " bytes in " + directory
                     + ", but only " + free + " are free. Free some space, such as with 'quorate cleanup'.");
-        }
-    }
-
-    /// Even a run that changes nothing creates the lock files.
-    private static void passFilesToServer(ServerConfig config) throws IOException {
-        for (Path directory :
-                List.of(config.directories().snapshots(), config.directories().logs())) {
-            for (Path made : LocalFiles.list(directory)) {
-                try {
-                    LocalFiles.passToOwnerOfDirectory(made);
-                } catch (NoSuchFileException ignored) {
-                    // A running server has renamed or purged it.
-                }
-            }
         }
     }
 }

@@ -9,10 +9,15 @@ import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.util.Duration;
 import ch.qos.logback.core.util.FileSize;
+import ch.qos.logback.core.util.FileUtil;
+import io.quorate.storage.RestrictedFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +45,7 @@ record AuditFile(RollingFileAppender<ILoggingEvent> appender) {
         encoder.setPattern("%d{ISO8601} %p %c{2}: %m%n");
         encoder.start();
 
-        RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
+        RollingFileAppender<ILoggingEvent> appender = new RestrictedAppender();
         appender.setContext(context);
         appender.setFile(file);
         appender.setEncoder(encoder);
@@ -65,6 +70,22 @@ record AuditFile(RollingFileAppender<ILoggingEvent> appender) {
         logger.addAppender(appender);
         logger.setAdditive(false);
         return new AuditFile(appender);
+    }
+
+    /// Logback would create each file readable by all users. The records name users, sessions and znodes.
+    private static final class RestrictedAppender extends RollingFileAppender<ILoggingEvent> {
+        @Override
+        public void openFile(String name) throws IOException {
+            Path file = Path.of(name);
+            if (Files.notExists(file) && FileUtil.createMissingParentDirectories(file.toFile())) {
+                RestrictedFiles.open(file, StandardOpenOption.WRITE, StandardOpenOption.CREATE)
+                        .close();
+            }
+            if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+                boolean unused = RestrictedFiles.restrict(file);
+            }
+            super.openFile(name);
+        }
     }
 
     /// Flushes the buffer to the operating system. Does nothing if the file failed to open, which Logback has

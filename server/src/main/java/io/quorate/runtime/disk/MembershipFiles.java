@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /// ```
 ///
 /// Each file is replaced atomically, and a dynamic file is written before zoo.cfg names it. Comments and old
-/// dynamic files are kept. Only the storage thread may use this class.
+/// dynamic files are kept. All files get the permissions of zoo.cfg. Only the storage thread may use this class.
 public final class MembershipFiles {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipFiles.class);
     private static final String DYNAMIC = ".dynamic.";
@@ -226,6 +226,13 @@ public final class MembershipFiles {
             return;
         }
         Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
-        disk.replace(path, temporary, bytes);
+        try (Disk.Output output = disk.create(temporary)) {
+            // zoo.cfg may hold passwords, or be read by other users' scripts.
+            disk.copyAccess(file, temporary);
+            output.write(bytes, 0, bytes.length);
+            output.sync();
+        }
+        disk.rename(temporary, path);
+        disk.syncDirectoryOf(path);
     }
 }

@@ -8,6 +8,7 @@ import io.quorate.replica.Impasse;
 import io.quorate.replica.Recovered;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.storage.RealDisk;
+import io.quorate.storage.RestrictedFiles;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.LogLocation;
@@ -17,6 +18,7 @@ import io.quorate.storage.directory.RejoinMarker;
 import io.quorate.storage.directory.StorageSettings;
 import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.Configurations;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +49,13 @@ public record Startup(ServerConfig config) {
                 storage.snapshotForm());
         RealDisk disk = new RealDisk(storage.guards().writesDirectly());
         logLocation().check();
-        return DataDirectory.open(disk, directories.data(), directories.log(), settings);
+        DataDirectory opened = DataDirectory.open(disk, directories.data(), directories.log(), settings);
+        for (Path files : List.of(opened.snapshotDirectory(), opened.logDirectory())) {
+            if (RestrictedFiles.restrict(files)) {
+                LOG.info("Every user could read {}. Now only its owner and its group can", files);
+            }
+        }
+        return opened;
     }
 
     public LogLocation logLocation() {

@@ -1,13 +1,12 @@
 package io.quorate.storage.log;
 
 import io.quorate.model.Zxid;
+import io.quorate.storage.RestrictedFiles;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 /// Writes a new log file with records from another one. The file is not preallocated.
 public final class LogCopy implements Closeable {
@@ -19,8 +18,7 @@ public final class LogCopy implements Closeable {
 
     /// @throws java.nio.file.FileAlreadyExistsException if `file` exists
     public static LogCopy create(Path file, LogRecords source) throws IOException {
-        DataOutputStream out = new DataOutputStream(
-                new BufferedOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)));
+        DataOutputStream out = new DataOutputStream(new BufferedOutputStream(RestrictedFiles.create(file)));
         out.write(LogFile.header(source.version(), new Zxid(source.dbid())));
         return new LogCopy(out);
     }

@@ -10,7 +10,6 @@ import io.quorate.runtime.http.ConsolePages;
 import io.quorate.runtime.http.HostHeader;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.runtime.rules.RuleStore;
-import io.quorate.subtree.TemporaryAcls;
 import io.quorate.transport.web.WebRequest;
 import io.quorate.transport.web.WebResponse;
 import java.io.IOException;
@@ -81,8 +80,6 @@ final class Console implements ConsolePages {
             return json(e.status(), e.fields());
         } catch (RequestException e) {
             return failed(e);
-        } catch (TemporaryAcls.NotRestoredException e) {
-            return json(502, error(e.getMessage()));
         } catch (IllegalArgumentException e) {
             return json(400, error(String.valueOf(e.getMessage())));
         } catch (InterruptedException ignored) {

@@ -220,13 +220,26 @@ public record ServerConfig(
     /// @param required whether unauthenticated servers are rejected
     /// @param principal the Kerberos service principal of the servers
     /// @param canonicalizesHosts whether principals have the canonical names of the hosts in the `server.N` lines
+    /// @param secretFile has the password of all servers, and replaces the JAAS sections; null if those apply
     public record PeerSasl(
             @Nullable String learner,
             String server,
             boolean required,
             String principal,
             Login.Renewal renewal,
-            boolean canonicalizesHosts) {
+            boolean canonicalizesHosts,
+            @Nullable Path secretFile) {
+        /// With the logins of the JAAS configuration.
+        public PeerSasl(
+                @Nullable String learner,
+                String server,
+                boolean required,
+                String principal,
+                Login.Renewal renewal,
+                boolean canonicalizesHosts) {
+            this(learner, server, required, principal, renewal, canonicalizesHosts, null);
+        }
+
         /// Without canonical names, as in releases before 0.6.0.
         public PeerSasl(
                 @Nullable String learner, String server, boolean required, String principal, Login.Renewal renewal) {

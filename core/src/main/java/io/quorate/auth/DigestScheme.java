@@ -18,6 +18,9 @@ import java.util.List;
 public record DigestScheme(String algorithm, String superDigest) implements Scheme {
     public static final String NAME = "digest";
 
+    /// The sizes of the hashes of MD5, SHA-1, and SHA-2 or SHA-3 with 224 to 512 bits.
+    private static final List<Integer> HASH_BYTES = List.of(16, 20, 28, 32, 48, 64);
+
     /// @throws IllegalArgumentException if this JVM does not support the algorithm
     public DigestScheme {
         MessageDigest ignored = newDigest(algorithm);
@@ -65,6 +68,22 @@ public record DigestScheme(String algorithm, String superDigest) implements Sche
     public String userName(String id) {
         int colon = id.indexOf(':');
         return colon < 0 ? id : id.substring(0, colon);
+    }
+
+    /// Whether `id` has the form `user:hash`. Servers store any text in place of the hash, also a password.
+    public static boolean hasHash(String id) {
+        int colon = id.indexOf(':');
+        String hash = id.substring(colon + 1);
+        try {
+            byte[] bytes = Base64.getDecoder().decode(hash);
+            return colon >= 0
+                    && HASH_BYTES.contains(bytes.length)
+                    && Base64.getEncoder().encodeToString(bytes).equals(hash)
+                    // A generated password of 64 hexadecimal digits is valid Base64, too.
+                    && !hash.matches("\\p{XDigit}+");
+        } catch (IllegalArgumentException ignored) {
+            return false;
+        }
     }
 
     /// Masks the password hashes in `acl`, for a client with READ but not ADMIN permission. Applies even if the

@@ -1,6 +1,6 @@
 package io.quorate.migrate;
 
-import static io.quorate.command.ShellWord.quoted;
+import static io.quorate.model.ShellWord.quoted;
 
 import io.quorate.doctor.findings.Findings;
 import io.quorate.migrate.MigrationPlan.Planned;

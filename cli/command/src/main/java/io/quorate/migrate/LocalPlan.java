@@ -1,6 +1,6 @@
 package io.quorate.migrate;
 
-import static io.quorate.command.ShellWord.quoted;
+import static io.quorate.model.ShellWord.quoted;
 
 import io.quorate.command.CommandException;
 import io.quorate.command.ServerOption;
@@ -81,7 +81,7 @@ final class LocalPlan {
                     id, ServerOption.parse(address(configured, id, tls)).getFirst(), file);
         } catch (IOException | InvalidConfigException failure) {
             throw new CommandException("Cannot find out which server " + file + " belongs to: " + failure.getMessage()
-                    + ". 'quorate doctor " + file + "' says more.");
+                    + ". `quorate doctor " + quoted(file) + "` says more.");
         }
     }
 

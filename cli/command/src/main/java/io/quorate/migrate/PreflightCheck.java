@@ -1,5 +1,7 @@
 package io.quorate.migrate;
 
+import static io.quorate.model.ShellWord.quoted;
+
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.LocalFiles;
 import io.quorate.command.Sentences;
@@ -130,8 +132,8 @@ record PreflightCheck(MigrationPlan plan, Direction direction, EnsembleStatus en
         if (Files.exists(config.resolveSibling("java.env"))) {
             file.note(
                     "There is a java.env beside it.",
-                    "Run 'quorate doctor " + config
-                            + "' on its machine: it knows the options that Java no longer has.");
+                    "Run `quorate doctor " + quoted(config)
+                            + "` on its machine: it knows the options that Java no longer has.");
         }
     }
 

@@ -1,6 +1,6 @@
 package io.quorate.recover;
 
-import static io.quorate.command.ShellWord.quoted;
+import static io.quorate.model.ShellWord.quoted;
 
 import io.quorate.command.Sentences;
 import io.quorate.installation.JvmFlags;

@@ -15,6 +15,7 @@ import io.quorate.runtime.disk.Startup;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.toolkit.CleanupCommand;
 import io.quorate.tree.Tree;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A healthy standalone installation, and the steps with which an operator follows the doctor's advice on it.
 final class AdvisedServer {
+    /// A name for the home directory that advised commands must quote.
+    static final String HOME = "Ann's $erver (old)";
+
     static final String TWO = "server.1=zk1:2888:3888 server.2=zk2:2888:3888";
     static final String THREE = TWO + " server.3=zk3:2888:3888";
 
@@ -63,7 +67,7 @@ final class AdvisedServer {
 
     /// @param settings `key=value`, separated by blanks
     void set(String settings) throws IOException {
-        for (String setting : settings.split(" ", -1)) {
+        for (String setting : settings.split(" (?=[\\w.-]+=)", -1)) {
             remove(setting.substring(0, setting.indexOf('=')));
             Files.writeString(config, setting + "\n", StandardOpenOption.APPEND);
         }
@@ -129,10 +133,18 @@ final class AdvisedServer {
                         + advised("(ZK_SERVER_HEAP=\\d+) or \\w+ in java.env").getFirst());
     }
 
+    /// The words of a command, as a real shell splits them.
+    private static List<String> words(String command) throws IOException {
+        Process shell = new ProcessBuilder("sh", "-c", "printf '%s\\n' " + command).start();
+        try (BufferedReader words = shell.inputReader()) {
+            return words.lines().toList();
+        }
+    }
+
     /// Runs the commands that the advice gives with arguments, in this JVM.
     void runAdvised() throws IOException {
         for (String command : advised("`(\\w+ [\\w-]+ [^`]+)`")) {
-            List<String> words = List.of(command.replace("--myid N", "--myid 1").split(" ", -1));
+            List<String> words = words(command.replace("--myid N", "--myid 1"));
             List<String> arguments = words.subList(2, words.size());
             Path first = Path.of(arguments.getFirst());
             Path last = Path.of(arguments.getLast());

@@ -21,7 +21,7 @@ final class ConfigurationAdviceTest {
     @ParameterizedTest
     @MethodSource({"settings", "members", "jvmOptions"})
     void followingTheAdviceEndsTheFinding(AdviceCase advice) throws Exception {
-        var server = new AdvisedServer(temporary, 1);
+        var server = new AdvisedServer(temporary.resolve(AdvisedServer.HOME), 1);
         server.set(THREE);
         advice.check(server);
     }

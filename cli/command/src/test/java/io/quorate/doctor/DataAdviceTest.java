@@ -26,6 +26,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,7 +52,7 @@ final class DataAdviceTest {
 
     @BeforeEach
     void writeData() throws IOException {
-        installed = new AdvisedServer(temporary, 1);
+        installed = new AdvisedServer(temporary.resolve(AdvisedServer.HOME), 1);
         installed.files.txns(1, 1, 5).txns(1, 6, 10).snapshot().txns(1, 11, 15).txns(1, 16, 20);
     }
 
@@ -325,7 +326,7 @@ final class DataAdviceTest {
     }
 
     private static void emptyAndRejoin(AdvisedServer server) throws Exception {
-        for (String folder : server.advised("(\\S+version-2)")) {
+        for (String folder : server.advised("(" + Pattern.quote(server.home.toString()) + "\\S+version-2)")) {
             Path out = Files.createTempDirectory(server.home, "out");
             for (Path file : LocalFiles.list(Path.of(folder))) {
                 Files.move(file, out.resolve(file.getFileName()));

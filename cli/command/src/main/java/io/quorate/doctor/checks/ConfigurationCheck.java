@@ -1,5 +1,7 @@
 package io.quorate.doctor.checks;
 
+import static io.quorate.model.ShellWord.quoted;
+
 import io.quorate.command.Sentences;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ConfiguredServer;
@@ -208,7 +210,7 @@ public record ConfigurationCheck(ConfiguredServer configured, Findings findings)
             file().warning(
                             "Everybody on this machine may read the file, and it holds " + keys + ".",
                             "Make sure that the server's user owns the file or is in its group. Then run `chmod 640 "
-                                    + configured.file() + "`.");
+                                    + quoted(configured.file()) + "`.");
         }
     }
 

@@ -1,5 +1,7 @@
 package io.quorate.doctor.checks;
 
+import static io.quorate.model.ShellWord.quoted;
+
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.Startup;
@@ -56,7 +58,7 @@ final class DamageAdvice {
     }
 
     static String recover(ConfiguredServer configured) {
-        return "`quorate recover " + (configured.file() == null ? "ZOO_CFG" : configured.name()) + "`";
+        return "`quorate recover " + (configured.file() == null ? "ZOO_CFG" : quoted(configured.name())) + "`";
     }
 
     /// The directories stay, as a server with `datadir.autocreate=false` needs them.

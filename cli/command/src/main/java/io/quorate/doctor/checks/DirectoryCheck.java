@@ -1,5 +1,7 @@
 package io.quorate.doctor.checks;
 
+import static io.quorate.model.ShellWord.quoted;
+
 import io.quorate.command.LocalFiles;
 import io.quorate.command.Sentences;
 import io.quorate.doctor.findings.Findings;
@@ -68,7 +70,7 @@ public record DirectoryCheck(ConfiguredServer configured, boolean inUse, Finding
             findings.error(
                     directory,
                     what + ", and datadir.autocreate is false.",
-                    mount + " Otherwise run `mkdir -p " + folder + "` as the server's user.");
+                    mount + " Otherwise run `mkdir -p " + quoted(folder) + "` as the server's user.");
         }
     }
 
@@ -78,7 +80,7 @@ public record DirectoryCheck(ConfiguredServer configured, boolean inUse, Finding
             findings.warning(
                     folder,
                     "Everybody on this machine may change what is in it.",
-                    "Make sure that the server's user owns it. Then run `chmod 750 " + folder + "`.");
+                    "Make sure that the server's user owns it. Then run `chmod 750 " + quoted(folder) + "`.");
         }
         ownerAccess(folder);
         if (!Files.isReadable(folder) || !Files.isExecutable(folder)) {
@@ -96,7 +98,7 @@ public record DirectoryCheck(ConfiguredServer configured, boolean inUse, Finding
                     foreign.getFirst() + more,
                     "They belong to " + FileOwners.owner(foreign.getFirst()) + ", and the directory to " + owner
                             + ": a server that runs as " + owner + " may not be able to write them.",
-                    "Run `chown -R USER " + folder + "`, where USER is the user that runs the server.");
+                    "Run `chown -R USER " + quoted(folder) + "`, where USER is the user that runs the server.");
         }
     }
 
@@ -154,7 +156,8 @@ public record DirectoryCheck(ConfiguredServer configured, boolean inUse, Finding
                         "It is in the directory for " + (isForLogs ? "logs" : "snapshots")
                                 + ", and with it no server starts.",
                         "Check that dataDir and dataLogDir are not swapped. Then stop the server, and run `mkdir -p "
-                                + other + "` and `mv -n " + file + " " + other + "` as the server's user.");
+                                + quoted(other) + "` and `mv -n " + quoted(file) + " " + quoted(other)
+                                + "` as the server's user.");
             } else if (!Inspection.isKnown(name) && !name.startsWith("doctor-")) {
                 unknown.add(file);
             }

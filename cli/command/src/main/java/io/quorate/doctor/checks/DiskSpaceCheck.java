@@ -1,5 +1,7 @@
 package io.quorate.doctor.checks;
 
+import static io.quorate.model.ShellWord.quoted;
+
 import io.quorate.command.LocalFiles;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.installation.ConfiguredServer;
@@ -39,8 +41,8 @@ public final class DiskSpaceCheck {
         long free = LocalFiles.freeBytes(directory);
         String what = ByteSize.text(free) + " are free on its disk, and the next snapshot and log file need "
                 + ByteSize.text(need) + ".";
-        String place =
-                "--data " + configured.data() + (configured.folders().size() > 1 ? " --log " + configured.log() : "");
+        String place = "--data " + quoted(String.valueOf(configured.data()))
+                + (configured.folders().size() > 1 ? " --log " + quoted(String.valueOf(configured.log())) : "");
         String remedy = "Enlarge the disk, or run `quorate cleanup -n 3 " + place + "` to delete old snapshots and"
                 + " logs. Never delete log.* or snapshot.* by hand. The server exits when its disk is full.";
         if (free < need) {

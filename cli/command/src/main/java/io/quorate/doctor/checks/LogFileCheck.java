@@ -1,5 +1,7 @@
 package io.quorate.doctor.checks;
 
+import static io.quorate.model.ShellWord.quoted;
+
 import io.quorate.doctor.findings.Findings;
 import io.quorate.doctor.findings.Repair;
 import io.quorate.doctor.findings.Severity;
@@ -39,7 +41,7 @@ public record LogFileCheck(DataFiles folder, Findings findings) {
         String remedy = Files.exists(right)
                 ? "Stop the server, and compare the file with " + right + ", using `quorate log`. Keep the one with"
                         + " more txns under that name, and move the other one to another directory."
-                : "Stop the server, and run `mv -n " + log.file() + " " + right + "`.";
+                : "Stop the server, and run `mv -n " + quoted(log.file()) + " " + quoted(right) + "`.";
         if (folder.isNeeded(log) || hasNewTxns(log)) {
             findings.error(log.file(), what, remedy);
         } else {

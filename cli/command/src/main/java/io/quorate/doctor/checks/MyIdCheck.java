@@ -1,5 +1,7 @@
 package io.quorate.doctor.checks;
 
+import static io.quorate.model.ShellWord.quoted;
+
 import io.quorate.command.Sentences;
 import io.quorate.doctor.findings.Findings;
 import io.quorate.doctor.findings.Repair;
@@ -116,7 +118,7 @@ public record MyIdCheck(ConfiguredServer configured, OptionalLong wanted, Findin
             findings.error(
                     myid,
                     what,
-                    "Run `quorate doctor " + (configured.file() == null ? "ZOO_CFG" : configured.name())
+                    "Run `quorate doctor " + (configured.file() == null ? "ZOO_CFG" : quoted(configured.name()))
                             + " --repair --myid N` with the N of this server's own server.N line. If the server has"
                             + " no line, add one. Never use the id of another server.");
         }

@@ -38,6 +38,7 @@ public final class Login implements AutoCloseable {
     private final Renewal renewal;
     private volatile @Nullable Subject subject;
     private @Nullable Thread renewalThread;
+    private @Nullable SecretFile secretFile;
 
     /// The settings for ticket renewal.
     ///
@@ -70,6 +71,13 @@ public final class Login implements AutoCloseable {
                 Map.of("username", user, "password", password),
                 Renewal.USUAL,
                 ignored -> {});
+    }
+
+    /// Creates a login for both sides of a connection between servers, without a JAAS configuration.
+    public static Login withSecret(SecretFile file) {
+        Login login = withPassword(SecretFile.USER, "");
+        login.secretFile = file;
+        return login;
     }
 
     /// Logs in. This overload is kept for compatibility with release 0.1.0.
@@ -133,13 +141,15 @@ public final class Login implements AutoCloseable {
     /// Returns an option of the section, or null if it is not set.
     @Nullable
     String option(String name) {
-        return options.get(name);
+        return secretFile != null && name.equals("password") ? secretFile.secret() : options.get(name);
     }
 
     /// Returns the password of a user that may connect, or null if the user is unknown.
     @Nullable
     String passwordOf(String user) {
-        return options.get(JaasSection.USER_PREFIX + user);
+        return secretFile != null && user.equals(SecretFile.USER)
+                ? secretFile.secret()
+                : options.get(JaasSection.USER_PREFIX + user);
     }
 
     /// The Kerberos principal of this process, or null for a password login.

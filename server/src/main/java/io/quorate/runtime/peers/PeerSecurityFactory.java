@@ -6,12 +6,14 @@ import io.quorate.sasl.KnownHosts;
 import io.quorate.sasl.Login;
 import io.quorate.sasl.LoginFailure;
 import io.quorate.sasl.LoginListener;
+import io.quorate.sasl.SecretFile;
 import io.quorate.transport.PeerSecurity;
 import io.quorate.transport.sasl.PeerAuthentication;
 import io.quorate.transport.sasl.PeerPrincipals;
 import io.quorate.transport.tls.Certificates;
 import io.quorate.transport.tls.Encryption;
 import io.quorate.transport.tls.UnusableKeysException;
+import java.nio.file.Path;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -44,9 +46,11 @@ public final class PeerSecurityFactory {
         }
         String learner = sasl.learner();
         var principals = new PeerPrincipals(sasl.principal(), sasl.canonicalizesHosts());
+        Path secret = sasl.secretFile();
+        Login shared = secret == null ? null : Login.withSecret(new SecretFile(secret));
         return new PeerAuthentication(
-                learner == null ? null : Login.of(learner, sasl.renewal(), listener),
-                Login.of(sasl.server(), sasl.renewal(), listener),
+                learner == null ? null : shared != null ? shared : Login.of(learner, sasl.renewal(), listener),
+                shared != null ? shared : Login.of(sasl.server(), sasl.renewal(), listener),
                 sasl.required(),
                 principals,
                 new KnownHosts(host -> principals.isAmong(host, knownHosts.get())));

@@ -231,6 +231,8 @@ public final class Client implements AutoCloseable {
         return done(call(new Request.Auth(0, scheme, credentials.clone()), null, Response.Empty.class));
     }
 
+    /// Sets a watch that stays after an event. It gets no events for changes that happen while this client is
+    /// disconnected: read the znodes again after a reconnect, or use a {@link View}, which does so.
     public CompletableFuture<Void> addWatch(String path, PersistentWatch watch) {
         return done(call(
                 new Request.WatchSelection(OpCode.ADD_WATCH, outward(path), watch.mode()),

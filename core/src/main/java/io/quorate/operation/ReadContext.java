@@ -3,9 +3,9 @@ package io.quorate.operation;
 import io.quorate.auth.AuthSettings;
 import io.quorate.model.OpCode;
 import io.quorate.model.ZnodePath;
+import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.tree.LastList;
-import io.quorate.tree.RecentChanges;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
 import io.quorate.watch.Watches;
@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param tree the state after all applied txns
 /// @param watches where the read registers its watch
-/// @param recent the recent changes, for clients that reconnect
+/// @param restoredAt when the tree was last replaced by an older state. The zxids of znodes do not show this change
 /// @param features the virtual znodes that the server shows in addition to the tree
 /// @param maxTxnBytes the maximum txn size, which also determines the size of a page of children
 /// @param limits the size limits for reads
 public record ReadContext(
         Tree tree,
         Watches watches,
-        RecentChanges recent,
+        Zxid restoredAt,
         AuthSettings settings,
         FeatureNodes features,
         int maxTxnBytes,

@@ -6,7 +6,6 @@ import io.quorate.operation.ReadSettings;
 ///
 /// @param leaderServes whether the server accepts clients while it is the leader
 /// @param linearizableReads whether every read is preceded by an implicit sync
-/// @param watchHistoryBytes the memory for recent changes, which are replayed to reconnecting watchers; 0 disables it
 /// @param newSessions whether new sessions are global or local
 /// @param readOnlyMode whether read-only clients are served while there is no leader
 /// @param reads the limits on the size of read responses
@@ -14,53 +13,37 @@ import io.quorate.operation.ReadSettings;
 public record ServiceSettings(
         boolean leaderServes,
         boolean linearizableReads,
-        int watchHistoryBytes,
         NewSessions newSessions,
         boolean readOnlyMode,
         Audit audit,
         ReadSettings reads,
         boolean earlyCommits) {
-    public static final int USUAL_WATCH_HISTORY_BYTES = 4 << 20;
-    public static final ServiceSettings DEFAULT =
-            new ServiceSettings(true, false, USUAL_WATCH_HISTORY_BYTES, NewSessions.GLOBAL, false);
+    public static final ServiceSettings DEFAULT = new ServiceSettings(true, false, NewSessions.GLOBAL, false);
 
     /// With early commits.
     public ServiceSettings(
             boolean leaderServes,
             boolean linearizableReads,
-            int watchHistoryBytes,
             NewSessions newSessions,
             boolean readOnlyMode,
             Audit audit,
             ReadSettings reads) {
-        this(leaderServes, linearizableReads, watchHistoryBytes, newSessions, readOnlyMode, audit, reads, true);
+        this(leaderServes, linearizableReads, newSessions, readOnlyMode, audit, reads, true);
     }
 
     /// Without limits on read responses.
     public ServiceSettings(
             boolean leaderServes,
             boolean linearizableReads,
-            int watchHistoryBytes,
             NewSessions newSessions,
             boolean readOnlyMode,
             Audit audit) {
-        this(
-                leaderServes,
-                linearizableReads,
-                watchHistoryBytes,
-                newSessions,
-                readOnlyMode,
-                audit,
-                ReadSettings.DEFAULT);
+        this(leaderServes, linearizableReads, newSessions, readOnlyMode, audit, ReadSettings.DEFAULT);
     }
 
     /// Without an audit log.
     public ServiceSettings(
-            boolean leaderServes,
-            boolean linearizableReads,
-            int watchHistoryBytes,
-            NewSessions newSessions,
-            boolean readOnlyMode) {
-        this(leaderServes, linearizableReads, watchHistoryBytes, newSessions, readOnlyMode, Audit.NOTHING);
+            boolean leaderServes, boolean linearizableReads, NewSessions newSessions, boolean readOnlyMode) {
+        this(leaderServes, linearizableReads, newSessions, readOnlyMode, Audit.NOTHING);
     }
 }

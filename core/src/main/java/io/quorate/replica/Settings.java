@@ -98,7 +98,6 @@ public record Settings(
                 new ServiceSettings(
                         service.leaderServes(),
                         service.linearizableReads(),
-                        service.watchHistoryBytes(),
                         service.newSessions(),
                         service.readOnlyMode(),
                         service.audit(),

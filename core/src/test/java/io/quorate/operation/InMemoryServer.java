@@ -18,7 +18,6 @@ import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.tree.Applied;
 import io.quorate.tree.Change;
 import io.quorate.tree.LastList;
-import io.quorate.tree.RecentChanges;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
 import io.quorate.watch.Watches;
@@ -38,7 +37,6 @@ final class InMemoryServer {
 
     final Watches watches = new Watches(1);
     Tree tree = with(SESSION, Tree.initial());
-    RecentChanges recent = new RecentChanges(1 << 20, tree.zxid());
     List<Change> lastChanges = List.of();
     long nowMillis = 1000;
     WriteSettings settings = WriteSettings.DEFAULT;
@@ -123,7 +121,6 @@ final class InMemoryServer {
         Applied applied = tree.apply(header, txn);
         tree = applied.tree();
         lastChanges = applied.changes();
-        recent.add(tree.zxid(), applied.changes());
         return Operations.reply(request, applied.result());
     }
 
@@ -143,7 +140,7 @@ final class InMemoryServer {
                 request,
                 caller,
                 new ReadContext(
-                        tree, watches, recent, AuthSettings.DEFAULT, features, maxTxnBytes, reads, new LastList()));
+                        tree, watches, Zxid.ZERO, AuthSettings.DEFAULT, features, maxTxnBytes, reads, new LastList()));
     }
 
     void assertPrepares(Request request, Txn expected) {

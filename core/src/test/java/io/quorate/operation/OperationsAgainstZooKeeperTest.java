@@ -8,13 +8,11 @@ import io.quorate.model.Acl;
 import io.quorate.model.Identity;
 import io.quorate.model.OpCode;
 import io.quorate.model.Stat;
-import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage.Notification;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.tree.Change;
-import io.quorate.tree.RecentChanges;
 import io.quorate.tree.Tree;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -108,8 +106,6 @@ class OperationsAgainstZooKeeperTest {
     private void compare(long seed, WriteSettings settings, Path directory) throws Exception {
         ours.settings = settings;
         ours.tree = Tree.initial();
-        // ZooKeeper keeps no history for setWatches.
-        ours.recent = new RecentChanges(0, Zxid.ZERO);
         Random random = new Random(seed);
         try (StockServer stock = new StockServer(directory)) {
             authenticate(stock);

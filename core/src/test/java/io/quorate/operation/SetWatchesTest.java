@@ -11,12 +11,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.EventType;
-import io.quorate.model.Identity;
 import io.quorate.model.OpCode;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage.Notification;
-import io.quorate.tree.RecentChanges;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -113,85 +111,12 @@ class SetWatchesTest {
     }
 
     @Test
-    void noEventsAreSentIfNoneWereMissed() {
-        service.create("/a");
-        assertThat(reconnect(service.zxid().value(), List.of("/a", "/m"), List.of("/a")))
+    void persistentWatchesGetNoEventsOfThePast() {
+        service.create("/a").create("/gone");
+        long seen = service.zxid().value();
+        service.execute(setData("/a", -1)).create("/a/c").execute(delete("/gone"));
+
+        assertThat(reconnect(seen, List.of("/a", "/gone"), List.of("/", "/a", "/gone")))
                 .isEmpty();
-    }
-
-    @Test
-    void aPersistentWatchGetsAllMissedEventsInOrder() {
-        service.create("/a");
-        long seen = service.zxid().value();
-        service.execute(setData("/a", -1))
-                .create("/a/c")
-                .execute(setData("/a/c", -1))
-                .execute(delete("/a/c"))
-                .execute(delete("/a"))
-                .create("/a");
-
-        assertThat(reconnect(seen, List.of("/a"), List.of()))
-                .containsExactly(
-                        missed(EventType.DATA_CHANGED, "/a"),
-                        missed(EventType.CHILDREN_CHANGED, "/a"),
-                        missed(EventType.CHILDREN_CHANGED, "/a"),
-                        missed(EventType.DELETED, "/a"),
-                        missed(EventType.CREATED, "/a"));
-    }
-
-    @Test
-    void aRecursiveWatchGetsSubtreeEventsButNoChildrenChanged() {
-        service.create("/a").create("/other");
-        long seen = service.zxid().value();
-        service.create("/a/c").execute(setData("/other", -1)).create("/a/c/d").execute(delete("/a/c/d"));
-
-        assertThat(reconnect(seen, List.of(), List.of("/a")))
-                .containsExactly(
-                        missed(EventType.CREATED, "/a/c"),
-                        missed(EventType.CREATED, "/a/c/d"),
-                        missed(EventType.DELETED, "/a/c/d"));
-    }
-
-    @Test
-    void replayedEventsNeedReadPermission() {
-        long seen = service.zxid().value();
-        service.create("/secret", FOR_ALICE).create("/open");
-        service.as(LOCALHOST, ALICE).execute(setData("/secret", -1)).execute(delete("/secret"));
-
-        assertThat(reconnectAs(seen, LOCALHOST)).containsExactly(missed(EventType.CREATED, "/open"));
-        assertThat(reconnectAs(seen, LOCALHOST, ALICE)).hasSize(4);
-    }
-
-    private List<Notification> reconnectAs(long seen, Identity... identities) {
-        service.as(identities);
-        return reconnect(seen, List.of(), List.of("/"));
-    }
-
-    @Test
-    void eventsAreInferredFromTheStatIfTheHistoryIsTooShort() {
-        service.recent = new RecentChanges(1, service.zxid());
-        service.create("/set").create("/parent").create("/gone").create("/same");
-        long seen = service.zxid().value();
-        service.execute(setData("/set", -1))
-                .create("/parent/c")
-                .execute(delete("/gone"))
-                .create("/new")
-                .create("/new/c");
-
-        assertThat(reconnect(seen, List.of("/set", "/parent", "/gone", "/new", "/same"), List.of("/parent", "/set")))
-                .containsExactly(
-                        missed(EventType.DATA_CHANGED, "/set"),
-                        missed(EventType.CHILDREN_CHANGED, "/parent"),
-                        missed(EventType.DELETED, "/gone"),
-                        missed(EventType.CREATED, "/new"),
-                        missed(EventType.CHILDREN_CHANGED, "/new"),
-                        missed(EventType.DATA_CHANGED, "/set"));
-    }
-
-    @Test
-    void noEventsAreReplayedIfTheHistoryIsDisabled() {
-        service.recent = new RecentChanges(0, service.zxid());
-        service.create("/a");
-        assertThat(reconnect(0, List.of("/a", "/m"), List.of("/a"))).isEmpty();
     }
 }

@@ -10,7 +10,7 @@ final class AuditReporterTest {
     private final TestEnsemble ensemble = new TestEnsemble(3, 17);
 
     private TestClient begin(long server) {
-        ensemble.service = new ServiceSettings(true, false, 0, NewSessions.GLOBAL, false, Audit.CHANGES);
+        ensemble.service = new ServiceSettings(true, false, NewSessions.GLOBAL, false, Audit.CHANGES);
         ensemble.startServing();
         return ensemble.connectedClient("c", server);
     }

@@ -90,7 +90,7 @@ class HeldObserversTest {
     void observerThatBecomesAVoterDoesNotRepeatAWriteThroughItsMaster() {
         // The new quorum must need neither the master nor the observer.
         ensemble = new LockstepEnsemble(TestConfigs.with(TestConfigs.participants(5), 4, Member.Role.OBSERVER));
-        ensemble.service = new ServiceSettings(true, false, 0, NewSessions.LOCAL, false);
+        ensemble.service = new ServiceSettings(true, false, NewSessions.LOCAL, false);
         begin(true);
         TestClient client = ensemble.open(4);
         ensemble.open(4).create("/first");

@@ -205,7 +205,7 @@ class HeldRequestsTest {
             @Override
             public void taken(long bytes) {}
         });
-        ensemble.service = new ServiceSettings(true, false, 0, NewSessions.GLOBAL, false, Audit.NOTHING, reads);
+        ensemble.service = new ServiceSettings(true, false, NewSessions.GLOBAL, false, Audit.NOTHING, reads);
         TestClient client = ensemble.beginWithClientAt(1);
         client.send(Requests.multiRead(Requests.getData("/", false)));
         client.create("/deferred");
@@ -282,7 +282,7 @@ class HeldRequestsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void syncsBetweenCommittedWritesCompleteJustBeforeTheNextWrite(boolean linearizable) {
-        ensemble.service = new ServiceSettings(true, linearizable, 0, NewSessions.GLOBAL, false);
+        ensemble.service = new ServiceSettings(true, linearizable, NewSessions.GLOBAL, false);
         TestClient client = ensemble.beginWithClientAt(1);
         TestClient other = ensemble.open(2);
         hideCommits();
@@ -315,7 +315,7 @@ class HeldRequestsTest {
 
     @Test
     void localSessionsKeepTheirConnectionsAndWrites() {
-        ensemble.service = new ServiceSettings(true, false, 0, NewSessions.LOCAL, false);
+        ensemble.service = new ServiceSettings(true, false, NewSessions.LOCAL, false);
         TestClient client = ensemble.beginWithClientAt(1);
         // A follower with an empty log would get a snapshot.
         ensemble.open(1).create("/first");

@@ -115,7 +115,7 @@ class HoldLimitsTest {
 
     @Test
     void localSessionDoesNotExpireWhileItsPingsAreHeld() {
-        ensemble.service = new ServiceSettings(true, false, 0, NewSessions.LOCAL, false);
+        ensemble.service = new ServiceSettings(true, false, NewSessions.LOCAL, false);
         ensemble.begin();
         TestClient client = ensemble.open(1, 4000);
         for (int loss = 0; loss < 5; loss++) {
@@ -261,7 +261,7 @@ class HoldLimitsTest {
 
     @Test
     void localSessionIsDisconnectedOnlyIfItsUpgradeIsLost() {
-        ensemble.service = new ServiceSettings(true, false, 0, NewSessions.UPGRADABLE, false);
+        ensemble.service = new ServiceSettings(true, false, NewSessions.UPGRADABLE, false);
         ensemble.begin();
         TestClient upgraded = ensemble.open(1);
         TestClient lost = ensemble.open(1);
@@ -285,7 +285,7 @@ class HoldLimitsTest {
 
     @Test
     void readOnlyModeEndsTheHold() {
-        ensemble.service = new ServiceSettings(true, false, 0, NewSessions.GLOBAL, true);
+        ensemble.service = new ServiceSettings(true, false, NewSessions.GLOBAL, true);
         TestClient client = ensemble.beginWithClientAt(1);
         ensemble.kill(2, 3);
         client.exists("/");
@@ -297,7 +297,7 @@ class HoldLimitsTest {
 
     @Test
     void leaderThatServesNoClientsDisconnectsThoseItHeld() {
-        ensemble.service = new ServiceSettings(false, false, 0, NewSessions.GLOBAL, false);
+        ensemble.service = new ServiceSettings(false, false, NewSessions.GLOBAL, false);
         ensemble.startAll();
         ensemble.passUntilServing(1, 2);
         TestClient atFollower = ensemble.open(1);
@@ -340,7 +340,7 @@ class HoldLimitsTest {
 
     @Test
     void eachWriteIsAuditedOnceEvenIfItsClientLeaves() {
-        ensemble.service = new ServiceSettings(true, false, 0, NewSessions.GLOBAL, false, Audit.CHANGES);
+        ensemble.service = new ServiceSettings(true, false, NewSessions.GLOBAL, false, Audit.CHANGES);
         ensemble.begin();
         TestClient staying = ensemble.open(1);
         TestClient leaving = ensemble.open(1);
@@ -365,7 +365,7 @@ class HoldLimitsTest {
     @ValueSource(ints = {0, 5000})
     void uncommittedEndOfASessionIsNotAudited(int maxHoldMillis) {
         ensemble.failover = new FailoverSettings(maxHoldMillis, 800);
-        ensemble.service = new ServiceSettings(true, false, 0, NewSessions.GLOBAL, false, Audit.CHANGES);
+        ensemble.service = new ServiceSettings(true, false, NewSessions.GLOBAL, false, Audit.CHANGES);
         TestClient client = ensemble.beginWithClientAt(3);
         client.create("/lock", EPHEMERAL);
         ensemble.kill(1, 2);

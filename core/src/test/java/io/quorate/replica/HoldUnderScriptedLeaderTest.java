@@ -129,7 +129,7 @@ class HoldUnderScriptedLeaderTest {
 
     @Test
     void localSessionsWithWritesInFlightAreDisconnected() {
-        ensemble.service = new ServiceSettings(true, false, 0, NewSessions.LOCAL, false);
+        ensemble.service = new ServiceSettings(true, false, NewSessions.LOCAL, false);
         TestClient writing = begin();
         TestClient idle = leader.open();
         writing.setData("/");

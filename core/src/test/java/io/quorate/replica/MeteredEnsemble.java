@@ -22,9 +22,6 @@ final class MeteredEnsemble {
     private static final int XID_OFFSET = Integer.BYTES;
     private static final int ERROR_OFFSET = XID_OFFSET + Integer.BYTES + Long.BYTES;
 
-    /// Small enough to be full after a short warm-up; until then, it grows.
-    private static final int WATCH_HISTORY_BYTES = 16 << 10;
-
     /// A step of a workload with its encoded requests, one frame for each slot.
     private record EncodedStep(Workload.Step step, List<ByteBuffer> frames) {}
 
@@ -44,7 +41,7 @@ final class MeteredEnsemble {
     private void takeOver(LockstepEnsemble ensemble, int size) {
         ensemble.snapCount = Integer.MAX_VALUE;
         ensemble.guards = new GuardSettings(true, 1L << 30);
-        ensemble.service = new ServiceSettings(true, false, WATCH_HISTORY_BYTES, NewSessions.GLOBAL, false);
+        ensemble.service = new ServiceSettings(true, false, NewSessions.GLOBAL, false);
         record Received(long server, Event event) {}
         List<Received> received = new ArrayList<>();
         ensemble.onEvent = (server, event) -> received.add(new Received(server.id.value(), event));

@@ -125,7 +125,7 @@ class MovedSessionsTest {
     @ValueSource(strings = {"no move", "an earlier move", "a move", "a restarted leader"})
     void snapshotThatMayHideAMoveDisconnectsAllGlobalSessions(String history) {
         ensemble.peers = PeerLimits.DEFAULT.with(new SyncLimits(true, 10, 100));
-        ensemble.service = new ServiceSettings(true, false, 0, NewSessions.UPGRADABLE, false);
+        ensemble.service = new ServiceSettings(true, false, NewSessions.UPGRADABLE, false);
         ensemble.begin();
         TestClient local = ensemble.open(1);
         TestClient global = ensemble.open(1);
@@ -175,7 +175,7 @@ class MovedSessionsTest {
     /// Some clients start their xids again on each connection.
     @Test
     void txnOfTheNewConnectionDoesNotAnswerAnOldRequestWithTheSameXid() {
-        ensemble.service = new ServiceSettings(true, false, 0, NewSessions.GLOBAL, false, Audit.CHANGES);
+        ensemble.service = new ServiceSettings(true, false, NewSessions.GLOBAL, false, Audit.CHANGES);
         TestClient former = ensemble.beginWithClientAt(1);
         ensemble.partition(1, 3);
         former.create("/old");

@@ -183,7 +183,7 @@ class ObserverMastersTest {
     private void begin(EnsembleConfig config, int seed, int recentTxns, NewSessions kind) {
         ensemble = new TestEnsemble(config, seed);
         ensemble.recentTxns = recentTxns;
-        ensemble.service = new ServiceSettings(true, false, 0, kind, false);
+        ensemble.service = new ServiceSettings(true, false, kind, false);
         ensemble.membership = new MembershipSettings(false, false, new ObserverSettings(200, true, 0));
         ensemble.startServing();
     }

@@ -28,7 +28,7 @@ class ReadOnlyTest {
     private Zxid written = Zxid.ZERO;
 
     private void begin(NewSessions kind, boolean readOnlyMode) {
-        ensemble.service = new ServiceSettings(true, false, 0, kind, readOnlyMode);
+        ensemble.service = new ServiceSettings(true, false, kind, readOnlyMode);
         ensemble.startServing();
         TestClient writer = connected("w", 2, false);
         writer.create("/a", 0);
@@ -103,7 +103,7 @@ class ReadOnlyTest {
 
     @Test
     void serverWithoutHistoryDoesNotEnterReadOnlyMode() {
-        ensemble.service = new ServiceSettings(true, false, 0, NewSessions.LOCAL, true);
+        ensemble.service = new ServiceSettings(true, false, NewSessions.LOCAL, true);
         ensemble.server(SURVIVOR).disk.mayVote = false;
         ensemble.start(SURVIVOR);
         ensemble.run(10_000);

@@ -20,7 +20,7 @@ class WholeStepsTest {
     private static final Request READ = Requests.exists("/", false);
 
     private static ServiceSettings linearizable(NewSessions sessions) {
-        return new ServiceSettings(true, true, 0, sessions, false);
+        return new ServiceSettings(true, true, sessions, false);
     }
 
     @Test

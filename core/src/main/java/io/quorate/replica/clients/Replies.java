@@ -134,7 +134,7 @@ final class Replies {
             ReadContext readContext = new ReadContext(
                     tree(),
                     clients.watches(),
-                    history.recentChanges(),
+                    history.restoredAt(),
                     settings.auth(),
                     features,
                     settings.maxTxnBytes(),

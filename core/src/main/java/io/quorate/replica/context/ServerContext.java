@@ -79,7 +79,7 @@ public final class ServerContext {
         clock = new ReplicaClock(settings.tickMillis(), startMillis);
         outbox = new Outbox();
         var recent = new RecentTxns(settings.recentTxns(), peers.syncs().recentBytes(), settings.txnCacheBytes());
-        history = new History(recovered, recent, settings.service().watchHistoryBytes(), outbox);
+        history = new History(recovered, recent, outbox);
 
         peerTxnLimits = new PeerTxnLimits(settings.self(), settings.txns(), recovered.peerTxnLimits());
         software = new PeerSoftware(peerTxnLimits);

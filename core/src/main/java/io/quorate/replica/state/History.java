@@ -8,7 +8,6 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
 import io.quorate.tree.Applied;
-import io.quorate.tree.RecentChanges;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TreeDraft;
 import io.quorate.zab.synchronization.RecentTxns;
@@ -32,7 +31,6 @@ public final class History {
 
     private final Outbox outbox;
     private final RecentTxns recent;
-    private final RecentChanges recentChanges;
     private final ArrayDeque<Entry> pending = new ArrayDeque<>();
     private final ArrayDeque<LoggedTxn> unflushed = new ArrayDeque<>();
 
@@ -68,12 +66,12 @@ public final class History {
     private @Nullable UncommittedTail tail;
 
     private Zxid newestRestored = Zxid.UNKNOWN;
+    private Zxid restoredAt = Zxid.ZERO;
 
-    public History(Recovered recovered, RecentTxns recent, long watchHistoryBytes, Outbox outbox) {
+    public History(Recovered recovered, RecentTxns recent, Outbox outbox) {
         this.outbox = outbox;
         tree = recovered.tree();
         this.recent = recent;
-        recentChanges = new RecentChanges(watchHistoryBytes, tree.zxid());
         recovered.recent().forEach(recent::add);
         lastWrite.reset(tree, recovered.recent());
         lastLogged = tree.zxid();
@@ -109,9 +107,9 @@ public final class History {
         return recent;
     }
 
-    /// The changes made by recently applied txns.
-    public RecentChanges recentChanges() {
-        return recentChanges;
+    /// The zxid at which this server has last replaced its tree with a restored one; zero if it never has.
+    public Zxid restoredAt() {
+        return restoredAt;
     }
 
     public Zxid lastLogged() {
@@ -268,7 +266,6 @@ public final class History {
         lastWrite.reset(other, List.of());
         tail = null;
         tree = other;
-        recentChanges.reset(tree.zxid());
         lastLogged = tree.zxid();
         lastMove = lastLogged;
     }
@@ -327,7 +324,6 @@ public final class History {
         tree = reloaded;
         tail = null;
         lastWrite.reset(tree, txns);
-        recentChanges.reset(tree.zxid());
         lastLogged = reloaded.zxid();
         durable = lastLogged;
     }
@@ -345,7 +341,7 @@ public final class History {
         durable = zxid;
         if (replacement != null) {
             resetTo(replacement);
-            recentChanges.markRestored(zxid);
+            restoredAt = zxid;
             replacement = null;
         }
     }
@@ -370,7 +366,6 @@ public final class History {
             tree = applied.tree();
             cacheWhatTheFilesLack();
             recent.add(entry.txn());
-            recentChanges.add(zxid, applied.changes());
             if (SessionMove.isLoggedBy(entry.txn())) {
                 lastMove = zxid;
             }

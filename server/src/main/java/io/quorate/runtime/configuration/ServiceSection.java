@@ -15,7 +15,6 @@ record ServiceSection(ConfigValues values) {
         return new ServiceSettings(
                 !ensemble || leaderServes,
                 values.flag("linearizableReads"),
-                values.number("watchHistoryBytes"),
                 ensemble ? newSessions : standaloneSessions(newSessions),
                 ensemble && values.flag("readonlymode.enabled"),
                 audit(),

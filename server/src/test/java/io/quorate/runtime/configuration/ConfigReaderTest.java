@@ -196,13 +196,6 @@ final class ConfigReaderTest {
     }
 
     @Test
-    void watchHistoryIsOnUnlessItsSizeIsZero() throws Exception {
-        assertThat(standalone("").membership().service().watchHistoryBytes()).isEqualTo(4 << 20);
-        assertThat(standalone("watchHistoryBytes=0\n").membership().service().watchHistoryBytes())
-                .isZero();
-    }
-
-    @Test
     void linearizableReadsAreOffByDefault() throws Exception {
         assertThat(standalone("").membership().service().linearizableReads()).isFalse();
         assertThat(standalone("linearizableReads=true\n").membership().service().linearizableReads())

@@ -9,7 +9,6 @@ import io.quorate.replica.CleanerSettings;
 import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.ObserverSettings;
 import io.quorate.replica.PeerLimits;
-import io.quorate.replica.ServiceSettings;
 import io.quorate.replica.SnapshotLimits;
 import io.quorate.runtime.configuration.Key.Trait;
 import io.quorate.sasl.Login;
@@ -149,7 +148,6 @@ final class KeyReferenceTest {
     @Test
     void constantsAreTheDeclaredDefaults() throws InvalidConfigException {
         ServerConfig config = TestConfigs.standalone();
-        ServiceSettings service = config.membership().service();
 
         assertThat(config.failover()).isEqualTo(FailoverSettings.DEFAULT);
         assertThat(config.peers().limits()).isEqualTo(PeerLimits.DEFAULT);
@@ -161,7 +159,6 @@ final class KeyReferenceTest {
         assertThat(config.admin().snapshots()).isEqualTo(ServerConfig.SnapshotCommands.USUAL);
         assertThat(config.clients().outstandingLimit()).isEqualTo(TransportSettings.DEFAULT_OUTSTANDING);
         assertThat(config.clients().maxFrameBytes()).isEqualTo(ReadSettings.USUAL_REQUEST_BYTES);
-        assertThat(service.watchHistoryBytes()).isEqualTo(ServiceSettings.USUAL_WATCH_HISTORY_BYTES);
         assertThat(SaslSection.renewal(TestConfigs.values())).isEqualTo(Login.Renewal.USUAL);
     }
 }

@@ -26,8 +26,7 @@ final class Variants {
             "extensionOperations",
             "hardened",
             "linearizableReads",
-            "slowRequestMillis",
-            "watchHistoryBytes");
+            "slowRequestMillis");
 
     private Variants() {}
 

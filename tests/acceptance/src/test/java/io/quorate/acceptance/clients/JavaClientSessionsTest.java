@@ -127,7 +127,7 @@ final class JavaClientSessionsTest extends OnTestbed {
     }
 
     @Test
-    void watchesMoveAlongToAnotherServerAndTellWhatWasMissed() throws Exception {
+    void watchesMoveToAnotherServerAndRepeatNoEvent() throws Exception {
         create("/data");
         create("/children");
         create("/quiet");
@@ -147,6 +147,10 @@ final class JavaClientSessionsTest extends OnTestbed {
                 client.zk().getData(root + "/quiet", quiet, null);
                 client.zk().addWatch(root + "/quiet", persistent, AddWatchMode.PERSISTENT);
                 client.zk().addWatch(root + "/children", recursive, AddWatchMode.PERSISTENT_RECURSIVE);
+                // Events do not advance the zxid that the client sends with its watches.
+                set("/children");
+                Eventually.holds(
+                        "the first event arrives", () -> !recursive.ofZnodes().isEmpty());
                 first.disconnect();
                 client.awaitEvent(KeeperState.Disconnected);
                 set("/data");
@@ -171,14 +175,11 @@ final class JavaClientSessionsTest extends OnTestbed {
                         "the other watches fire at the new server",
                         () -> !quiet.ofZnodes().isEmpty()
                                 && !persistent.ofZnodes().isEmpty()
-                                && recursive.ofZnodes().size() >= 4);
+                                && recursive.ofZnodes().contains("NodeCreated " + root + "/children/heard"));
                 assertThat(persistent.ofZnodes()).containsExactly("NodeDataChanged " + root + "/quiet");
                 assertThat(recursive.ofZnodes())
                         .containsExactly(
-                                "NodeCreated " + root + "/children/missed",
-                                "NodeDataChanged " + root + "/children/missed",
-                                "NodeDeleted " + root + "/children/missed",
-                                "NodeCreated " + root + "/children/heard");
+                                "NodeDataChanged " + root + "/children", "NodeCreated " + root + "/children/heard");
             }
         }
     }

@@ -33,8 +33,6 @@ enum ServerProfile {
                 "no",
                 "DigestAuthenticationProvider.superDigest",
                 ServerUnderTest.SUPER_DIGEST));
-        // Otherwise Quorate replays the events that persistent watches have missed. ZooKeeper ignores the key.
-        all.put("watchHistoryBytes", "0");
         // Containers and znodes with a TTL would be deleted by one server earlier than by the other.
         all.put("znode.container.checkIntervalMs", "86400000");
         switch (this) {

@@ -62,13 +62,13 @@ final class ReplyChecker {
 
     /// Events for changes missed while disconnected arrive right before the reply to setWatches.
     private void checkCatchUpEvents(Operation operation, Reply reply) {
-        List<List<Notification>> expected =
+        List<Notification> expected =
                 operation.request instanceof Request.SetWatches setWatches && reply.error() == ErrorCode.OK
                         ? watchChecker.restore(setWatches, reference.at(reply.zxid()), identities)
-                        : List.of(List.of());
-        if (!expected.contains(catchUps)) {
+                        : List.of();
+        if (!expected.equals(catchUps)) {
             throw Guarantee.I_WATCH.violation(
-                    "%s was answered at %s after the events %s, expected one of %s",
+                    "%s was answered at %s after the events %s, expected %s",
                     operation, reply.zxid(), catchUps, expected);
         }
         catchUps.clear();

@@ -14,12 +14,10 @@ import io.quorate.simulation.reference.WatchMatcher;
 import io.quorate.simulation.reference.WatchRegistration;
 import io.quorate.simulation.report.Guarantee;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /// The watches of one connection, and the events that the connection must receive.
 ///
@@ -76,24 +74,9 @@ final class WatchChecker {
         }
     }
 
-    /// Restores the watches of setWatches, and returns the two allowed event lists before its reply. Both start with
-    /// the events of one-shot watches. Persistent watches then get either every missed event or, if the server's
-    /// history is too short, the events that the znodes' stats imply.
-    List<List<Notification>> restore(Request.SetWatches request, State state, List<Identity> identities) {
-        List<WatchEvent> oneShot = WatchRegistration.restore(request, state, watches);
-        Set<Watch> persistent = WatchRegistration.persistentIn(request);
-        List<WatchEvent> missed = new ArrayList<>();
-        for (CommittedTxns.Commit commit : commits.between(new Zxid(request.relativeZxid()), state.zxid())) {
-            missed.addAll(WatchMatcher.fire(persistent, commit.changes()));
-        }
-        return List.of(
-                notifications(oneShot, missed, identities),
-                notifications(oneShot, WatchRegistration.eventsFromStats(request, state), identities));
-    }
-
-    private static List<Notification> notifications(
-            List<WatchEvent> first, List<WatchEvent> second, List<Identity> identities) {
-        return Stream.concat(first.stream(), second.stream())
+    /// Restores the watches of setWatches, and returns the events before its reply: only those of one-shot watches.
+    List<Notification> restore(Request.SetWatches request, State state, List<Identity> identities) {
+        return WatchRegistration.restore(request, state, watches).stream()
                 .filter(event -> event.reaches(identities))
                 .map(event -> new Notification(event.type(), event.path(), Zxid.UNKNOWN))
                 .toList();

@@ -51,7 +51,6 @@ public final class PlanText {
         settings.put("flushMicros", (long) setting.flushMicros());
         ServiceSettings service = setting.service();
         settings.put("linearizableReads", service.linearizableReads() ? 1L : 0);
-        settings.put("watchHistoryBytes", (long) setting.service().watchHistoryBytes());
         settings.put("localSessions", service.newSessions() == NewSessions.GLOBAL ? 0L : 1);
         settings.put("upgrades", service.newSessions() == NewSessions.UPGRADABLE ? 1L : 0);
         settings.put("readOnlyMode", service.readOnlyMode() ? 1L : 0);
@@ -102,7 +101,6 @@ public final class PlanText {
         settings.logSizeLimitBytes = take(keys, "logSizeLimitBytes");
         settings.recentTxns = (int) take(keys, "recentTxns");
         settings.linearizableReads = take(keys, "linearizableReads") != 0;
-        settings.watchHistoryBytes = (int) take(keys, "watchHistoryBytes");
         settings.newSessions = newSessions(take(keys, "localSessions") != 0, take(keys, "upgrades") != 0);
         settings.readOnlyMode = take(keys, "readOnlyMode") != 0;
         settings.servers = (int) take(keys, "servers");

@@ -113,7 +113,6 @@ public final class StormGenerator {
         settings.snapSizeBytes = pick(streams.stream("snapshots"), 0, 0, 0, 2000, 20_000);
         settings.epoch = epoch(streams.stream("epochs"));
         settings.linearizableReads = streams.stream("reads").nextInt(4) == 0;
-        settings.watchHistoryBytes = pick(streams.stream("watches"), 300, 5000, 1 << 20);
         settings.readOnlyMode = streams.stream("read-only").nextInt(3) == 0;
         settings.failover = failover(streams.stream("failover"), settings.tickMillis);
         boolean heals = options.disasters() || streams.stream("healing").nextInt(8) > 0;

@@ -69,7 +69,6 @@ final class Stage {
         settings.tickMillis = TICK_MILLIS;
         settings.latencyMicros = pick(random, 100, 300, 2000, 10_000);
         settings.flushMicros = pick(random, 500, 2000, 10_000);
-        settings.watchHistoryBytes = pick(random, 300, 1 << 20);
         settings.recentTxns = pick(random, 30, 500);
         // The default for the shortest session; with longer ones, so many heartbeats would only cost time.
         int leaderTimeoutMillis = (int) TimeUnit.NANOSECONDS.toMillis(timeoutNanos / 5);

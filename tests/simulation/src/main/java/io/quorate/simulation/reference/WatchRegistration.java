@@ -95,40 +95,10 @@ public final class WatchRegistration {
     }
 
     /// The persistent watches of setWatches, recursive or not.
-    public static Set<Watch> persistentIn(Request.SetWatches request) {
+    private static Set<Watch> persistentIn(Request.SetWatches request) {
         Set<Watch> watches = new LinkedHashSet<>();
         request.persistent().forEach(path -> watches.add(new Watch(WatchKind.PERSISTENT, path)));
         request.persistentRecursive().forEach(path -> watches.add(new Watch(WatchKind.PERSISTENT_RECURSIVE, path)));
         return watches;
-    }
-
-    /// The events for restored persistent watches if the server's history is too short. They are derived from
-    /// the watched znodes' stats, and have no zxid.
-    public static List<WatchEvent> eventsFromStats(Request.SetWatches request, State state) {
-        List<WatchEvent> events = new ArrayList<>();
-        for (String path : request.persistent()) {
-            ZnodeVersion entry = state.findVisible(path);
-            addEventFromStat(path, entry, request.relativeZxid(), events);
-            if (entry != null
-                    && entry.stat().pzxid() > request.relativeZxid()
-                    && entry.stat().pzxid() != entry.stat().czxid()) {
-                events.add(new WatchEvent(EventType.CHILDREN_CHANGED, path, entry.acl()));
-            }
-        }
-        for (String path : request.persistentRecursive()) {
-            addEventFromStat(path, state.findVisible(path), request.relativeZxid(), events);
-        }
-        return events;
-    }
-
-    private static void addEventFromStat(
-            String path, @Nullable ZnodeVersion entry, long seen, List<WatchEvent> events) {
-        if (entry == null) {
-            events.add(new WatchEvent(EventType.DELETED, path, List.of()));
-        } else if (entry.stat().czxid() > seen) {
-            events.add(new WatchEvent(EventType.CREATED, path, entry.acl()));
-        } else if (entry.stat().mzxid() > seen) {
-            events.add(new WatchEvent(EventType.DATA_CHANGED, path, entry.acl()));
-        }
     }
 }

@@ -94,7 +94,6 @@ public record EnsembleSettings(
         public int latencyMicros = 300;
         public int flushMicros = 2000;
         public boolean linearizableReads;
-        public int watchHistoryBytes = 10_000;
         public NewSessions newSessions = NewSessions.GLOBAL;
         public boolean readOnlyMode;
         public boolean extensions;
@@ -121,7 +120,7 @@ public record EnsembleSettings(
                     recentTxns,
                     latencyMicros,
                     flushMicros,
-                    new ServiceSettings(true, linearizableReads, watchHistoryBytes, newSessions, readOnlyMode),
+                    new ServiceSettings(true, linearizableReads, newSessions, readOnlyMode),
                     extensions,
                     new StorageSettings(
                             preallocBytes,

@@ -21,7 +21,6 @@ import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.tree.Applied;
 import io.quorate.tree.LastList;
-import io.quorate.tree.RecentChanges;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
 import io.quorate.watch.Watches;
@@ -37,7 +36,6 @@ import org.jspecify.annotations.Nullable;
 /// Sends the same requests to the product and to the reference, and compares the results.
 final class Comparison {
     private static final AuthSettings SETTINGS = AuthSettings.DEFAULT;
-    private static final RecentChanges NO_HISTORY = new RecentChanges(0, Zxid.ZERO);
 
     private static final WriteSettings WRITES = new WriteSettings(true, true, true);
     private static final FeatureNodes FEATURES = FeatureNodes.of(true, true, ReadSettings.USUAL_REQUEST_BYTES);
@@ -171,7 +169,7 @@ final class Comparison {
                 new ReadContext(
                         at,
                         watches,
-                        NO_HISTORY,
+                        Zxid.ZERO,
                         SETTINGS,
                         FEATURES,
                         DEFAULT_MAX_TXN_BYTES,

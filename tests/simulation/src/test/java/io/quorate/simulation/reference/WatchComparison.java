@@ -14,32 +14,23 @@ import io.quorate.operation.ReadContext;
 import io.quorate.operation.ReadSettings;
 import io.quorate.protocol.client.Request;
 import io.quorate.tree.LastList;
-import io.quorate.tree.RecentChanges;
 import io.quorate.tree.Tree;
 import io.quorate.watch.Watches;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
 /// Compares the product's watch tables with the reference's plain lists, for a few connections.
 final class WatchComparison {
     private static final int CONNECTIONS = 6;
-    private static final int HISTORY_BYTES = 20_000;
     private static final List<WatchKind> KINDS = List.of(WatchKind.values());
 
     private final RandomGenerator random;
     private final RandomRequests randomRequests;
     private final Watches watches = new Watches(1);
     private final List<Set<Watch>> lists = new ArrayList<>();
-    private final RecentChanges recent = new RecentChanges(HISTORY_BYTES, Zxid.ZERO);
-
-    /// The reference's changes for each txn, by zxid.
-    private final NavigableMap<Long, List<Change>> history = new TreeMap<>();
 
     private int eventCount;
 
@@ -83,8 +74,6 @@ final class WatchComparison {
         for (io.quorate.tree.Change change : changes) {
             watches.fire(change.type(), change.path(), delivery);
         }
-        recent.add(zxid, changes);
-        history.put(zxid.value(), reference.changesOf(zxid));
         for (int i = 0; i < CONNECTIONS; i++) {
             List<WatchEvent> due = WatchMatcher.fire(lists.get(i), reference.changesOf(zxid));
             assertThat(delivered.get(i))
@@ -108,7 +97,7 @@ final class WatchComparison {
                 new ReadContext(
                         tree,
                         fresh,
-                        recent,
+                        Zxid.ZERO,
                         AuthSettings.DEFAULT,
                         FeatureNodes.NONE,
                         DEFAULT_MAX_TXN_BYTES,
@@ -118,23 +107,13 @@ final class WatchComparison {
         List<WatchEvent> due = WatchRegistration.restore(request, reference.at(tree.zxid()), left);
         assertThat(answer.missedEvents())
                 .extracting(said -> said.type() + " " + said.path() + " " + said.zxid())
-                .isEqualTo(Stream.concat(due.stream(), missed(request, reference, tree.zxid()))
+                .isEqualTo(due.stream()
                         .filter(event -> event.reaches(requester.identities()))
                         .map(event -> event.type() + " " + event.path() + " " + Zxid.UNKNOWN)
                         .toList());
         for (Watch watch : left) {
             assertThat(fresh.has(1, watch.path(), selector(watch.kind()))).isTrue();
         }
-    }
-
-    /// The events that persistent watches missed: every event if the product's history reaches back far enough.
-    private Stream<WatchEvent> missed(Request.SetWatches request, Reference reference, Zxid now) {
-        if (!recent.hasAllAfter(request.relativeZxid())) {
-            return WatchRegistration.eventsFromStats(request, reference.at(now)).stream();
-        }
-        Set<Watch> asked = WatchRegistration.persistentIn(request);
-        return history.tailMap(request.relativeZxid(), false).values().stream()
-                .flatMap(changes -> WatchMatcher.fire(asked, changes).stream());
     }
 
     static int selector(WatchKind kind) {

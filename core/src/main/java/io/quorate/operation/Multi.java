@@ -35,11 +35,17 @@ final class Multi {
         List<Applied> applied = new ArrayList<>(request.operations().size());
         Tree tree = context.tree();
         boolean failed = false;
+        long subtreeBytes = 0;
         for (Request operation : request.operations()) {
             Txn txn = failed
                     ? new Txn.Failed(ErrorCode.RUNTIME_INCONSISTENCY)
                     : ZooKeeperLimits.rejectIfHarmful(
                             prepareMember(operation, caller, context.withTree(tree)), context);
+            subtreeBytes += txn instanceof Txn.Multi deletes ? pathBytes(deletes) : 0;
+            if (subtreeBytes > context.maxTxnBytes()) {
+                // Each removeRecursive fits into a txn, but together they could list the whole tree.
+                return new Txn.Failed(ErrorCode.MARSHALLING_ERROR);
+            }
             failed = txn instanceof Txn.Failed;
             members.add(txn);
             if (!failed) {
@@ -56,6 +62,12 @@ final class Multi {
             context.tree().cacheOutcome(header, multi, applied);
         }
         return multi;
+    }
+
+    private static long pathBytes(Txn.Multi deletes) {
+        return deletes.txns().stream()
+                .mapToLong(txn -> txn instanceof Txn.Delete delete ? TxnSize.of(delete.path()) : 0)
+                .sum();
     }
 
     private static List<Txn> parts(List<Txn> members, boolean failed) {

@@ -21,6 +21,10 @@ public final class Operations {
     /// A txn that would be too large for some server to read, such as a multi with long ACLs, fails with
     /// MARSHALLING_ERROR.
     public static Txn prepare(Request request, Caller caller, WriteContext context) {
+        if (AclGrowth.bytesOf(request, caller.identities(), context.settings()) > context.maxTxnBytes()) {
+            // Building the txn could exhaust the heap.
+            return new Txn.Failed(ErrorCode.MARSHALLING_ERROR);
+        }
         Txn txn = ZooKeeperLimits.rejectIfHarmful(NoOp.standalone(prepareOne(request, caller, context)), context);
         return context.fitsSizeLimit(txn) ? txn : new Txn.Failed(ErrorCode.MARSHALLING_ERROR);
     }

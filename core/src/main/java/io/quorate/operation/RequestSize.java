@@ -14,8 +14,8 @@ public final class RequestSize {
     /// this much beyond the maximum request size (`jute.maxbuffer.extrasize`).
     private static final int OVERHEAD_BYTES = 1024;
 
-    /// The sequence number that each operation of a multi may add to its path.
-    private static final int MEMBER_BYTES = 10;
+    /// The sequence number that a create adds to its path. No other operation of a multi grows in the txn.
+    private static final int SEQUENCE_BYTES = 10;
 
     private static final int MAX_BYTES_PER_CHAR = 3;
 
@@ -25,15 +25,20 @@ public final class RequestSize {
     private RequestSize() {}
 
     /// Whether a leader whose limit is `limitBytes` can handle `request`.
-    public static boolean isWithin(int limitBytes, Request request) {
+    public static boolean isWithin(long limitBytes, Request request) {
         if (OVERHEAD_BYTES + upperBound(request) <= limitBytes) {
             return true;
         }
         JuteWriter out = new JuteWriter();
         ClientCodec.writeRequest(0, request, out);
-        int members =
-                request instanceof Request.Multi multi ? multi.operations().size() : 0;
-        return (long) OVERHEAD_BYTES + (long) members * MEMBER_BYTES + out.toByteArray().length <= limitBytes;
+        long sequential = request instanceof Request.Multi multi
+                ? multi.operations().stream().filter(RequestSize::isSequential).count()
+                : 0;
+        return OVERHEAD_BYTES + sequential * SEQUENCE_BYTES + out.toByteArray().length <= limitBytes;
+    }
+
+    private static boolean isSequential(Request operation) {
+        return operation instanceof Request.Create create && CreateMode.isSequential(create.flags());
     }
 
     /// Returns an upper bound for the size, much faster than encoding. It suffices for almost all requests.

@@ -25,7 +25,7 @@ final class TxnSize {
         return TxnCodec.encode(HEADER, txn, new TxnDigest(TxnDigest.VERSION, 0)).length;
     }
 
-    /// The exact size of a path.
+    /// The exact size of a path or another string.
     static int of(String path) {
         return Integer.BYTES + MemoryCost.utf8Length(path);
     }

@@ -2,7 +2,9 @@ package io.quorate.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
+import io.quorate.model.Identity;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Requests;
@@ -12,8 +14,10 @@ import io.quorate.tree.Tree;
 import io.quorate.tree.Trees;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.TestConfigs;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// No txn is proposed that exceeds the size limit of any server. A server that reports no limit stands in for
@@ -81,6 +85,22 @@ class PeerTxnLimitsTest {
         start(BY_FILE, BY_FILE, ZOOKEEPER);
         assertThat(ensemble.leaderId()).isEqualTo(3);
         assertThat(write(1)).isEqualTo(ErrorCode.MARSHALLING_ERROR);
+    }
+
+    /// ZooKeeper's leader would build the txn, whatever its size.
+    @Test
+    void requestThatLoginsEnlargeAboveTheLeadersLimitIsNotForwarded() {
+        start(BY_FILE, BY_FILE, ZOOKEEPER);
+        var client = ensemble.connectedClient("c", 1);
+        byte[] login = ("a".repeat(DEFAULT / 10) + ":secret").getBytes(StandardCharsets.UTF_8);
+        assertThat(ensemble.errorOf(client, new Request.Auth(0, "digest", login)))
+                .isEqualTo(ErrorCode.OK);
+        List<Acl> acl = IntStream.rangeClosed(1, 20)
+                .mapToObj(i -> new Acl(i, new Identity("auth", "")))
+                .toList();
+
+        assertThat(ensemble.errorOf(client, new Request.SetAcl("/", List.copyOf(acl), -1)))
+                .isEqualTo(ErrorCode.MARSHALLING_ERROR);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.quorate.replica.learner;
 import io.quorate.model.OpCode;
 import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
+import io.quorate.operation.AclGrowth;
 import io.quorate.operation.RequestSize;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.ElectionNotification;
@@ -207,13 +208,19 @@ public final class LeaderLink {
     /// replaced by a malformed multi, the only request that every leader answers with the right error.
     public void forward(PeerMessage.FromLearner message) {
         int bytes = peerTxnLimits.bytesOf(leader);
-        if (message instanceof PeerMessage.Forward forward && !RequestSize.isWithin(bytes, forward.request())) {
+        if (message instanceof PeerMessage.Forward forward && !fits(forward, bytes)) {
             outbox.emit(new Effect.TxnTooLarge(forward.session(), bytes, leader));
             Request malformed = new Request.Malformed(OpCode.MULTI, "exceeds the leader's size limit");
             send(new PeerMessage.Forward(forward.session(), forward.cxid(), malformed, forward.identities()));
         } else {
             send(message);
         }
+    }
+
+    /// ZooKeeper's leader also builds and proposes a txn of any size.
+    private boolean fits(PeerMessage.Forward forward, int limitBytes) {
+        long growth = AclGrowth.bytesOf(forward.request(), forward.identities(), settings.auth());
+        return RequestSize.isWithin(limitBytes - growth, forward.request());
     }
 
     public void send(PeerMessage.FromLearner message) {

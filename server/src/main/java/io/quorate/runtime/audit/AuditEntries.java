@@ -23,6 +23,10 @@ final class AuditEntries {
     private static final Map<OpCode, String> NAMES = new EnumMap<>(
             Arrays.stream(OpCode.values()).collect(Collectors.toMap(Function.identity(), AuditEntries::nameOf)));
 
+    /// How much of the list of users the further lines of a multi repeat. A client can have 512 KiB of logins, and a
+    /// multi 50,000 operations.
+    private static final int MAX_REPEATED_USER_CHARS = 512;
+
     private AuditEntries() {}
 
     /// The reply to a failed multi has the error code OK; the failure is in its result.
@@ -34,26 +38,30 @@ final class AuditEntries {
     /// Returns one line, or one line per change for a successful multi.
     static List<String> of(Effect.RequestCompleted completed) {
         TxnResult result = completed.result();
+        String users = String.join(",", completed.users());
         if (!(completed.request() instanceof Request.Multi multi) || multi.op() != OpCode.MULTI) {
-            return List.of(line(completed, completed.request(), result == null ? null : result.path()));
+            return List.of(line(completed, users, completed.request(), result == null ? null : result.path()));
         }
         if (!hasSucceeded(completed) || result == null) {
-            return List.of(line(completed, "multiOperation", null, null, null));
+            return List.of(line(completed, users, "multiOperation", null, null, null));
         }
+        String repeated =
+                users.length() <= MAX_REPEATED_USER_CHARS ? users : users.substring(0, MAX_REPEATED_USER_CHARS) + "...";
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < multi.operations().size(); i++) {
             Request part = multi.operations().get(i);
             if (part.op().kind() == OpCode.Kind.WRITE) {
                 String created =
                         i < result.parts().size() ? result.parts().get(i).path() : null;
-                lines.add(line(completed, part, created));
+                lines.add(line(completed, lines.isEmpty() ? users : repeated, part, created));
             }
         }
         return lines;
     }
 
     /// @param created the path of the created znode; null if none was created
-    private static String line(Effect.RequestCompleted completed, Request request, @Nullable String created) {
+    private static String line(
+            Effect.RequestCompleted completed, String users, Request request, @Nullable String created) {
         String znode = created == null ? request.path() : created;
         @Nullable CreateMode mode = request instanceof Request.Create create ? CreateMode.of(create.flags()) : null;
         @Nullable
@@ -64,18 +72,19 @@ final class AuditEntries {
                         .collect(Collectors.joining(","))
                 : null;
         String type = mode == null ? null : mode.name().toLowerCase(Locale.ROOT);
-        return line(completed, NAMES.getOrDefault(request.op(), ""), znode, type, acl);
+        return line(completed, users, NAMES.getOrDefault(request.op(), ""), znode, type, acl);
     }
 
     private static String line(
             Effect.RequestCompleted completed,
+            String users,
             String operation,
             @Nullable String znode,
             @Nullable String type,
             @Nullable String acl) {
         return new AuditLine()
                 .with("session", completed.session().toString())
-                .with("user", String.join(",", completed.users()))
+                .with("user", users)
                 .with("ip", completed.address())
                 .with("operation", operation)
                 .with("znode", znode)

@@ -24,8 +24,11 @@ public final class AuditLog implements AutoCloseable {
     private static final String FAILURE = "failure";
     private static final int MAX_QUEUED = 10_000;
 
-    /// A queued line keeps its request in memory, including the znode data.
+    /// A queued line keeps its request in memory, including the znode data, and the names of all logins.
     private static final int MAX_QUEUED_BYTES = 16 << 20;
+
+    /// What a string takes beside its characters.
+    private static final int STRING_BYTES = 48;
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
@@ -116,7 +119,11 @@ public final class AuditLog implements AutoCloseable {
     }
 
     public void write(Effect.RequestCompleted completed) {
-        add(RequestSize.upperBound(completed.request()), () -> {
+        long bytes = RequestSize.upperBound(completed.request());
+        for (String user : completed.users()) {
+            bytes += STRING_BYTES + user.length();
+        }
+        add(bytes, () -> {
             for (String line : AuditEntries.of(completed)) {
                 log(line, AuditEntries.hasSucceeded(completed));
             }

@@ -10,6 +10,7 @@ import io.quorate.model.SessionId;
 import io.quorate.protocol.client.Request;
 import io.quorate.replica.Effect;
 import io.quorate.tree.TxnResult;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -84,5 +85,17 @@ final class AuditEntriesTest {
                         new SessionId(1), List.of("eve\tip=10.0.0.1"), "127.0.0.1", set, ErrorCode.NO_AUTH, null)))
                 .containsExactly("session=0x1\tuser=eve\\u0009ip=10.0.0.1\tip=127.0.0.1\toperation=setAcl\tznode=/a"
                         + "\tacl=digest:eve\\u0009result=success:hash:cdrwa\tresult=failure");
+    }
+
+    @Test
+    void aMultiRepeatsOnlyTheBeginningOfAVeryLongListOfUsers() {
+        List<String> users = Collections.nCopies(2000, "ada");
+        Request multi = new Request.Multi(OpCode.MULTI, Collections.nCopies(3, new Request.Delete("/b", -1)));
+        List<String> lines = AuditEntries.of(new Effect.RequestCompleted(
+                new SessionId(0xada), users, "127.0.0.1", multi, ErrorCode.OK, done(OpCode.MULTI, null)));
+
+        assertThat(lines).hasSize(3).first().asString().contains("\tuser=" + String.join(",", users) + "\t");
+        assertThat(lines.subList(1, 3))
+                .allSatisfy(line -> assertThat(line).hasSizeLessThan(1000).contains("\tuser=ada,ada,", "...\tip="));
     }
 }

@@ -13,8 +13,11 @@ public final class ZnodePath {
     /// connected. No other request shows that, and ZooKeeper takes it for an ordinary `sync`.
     public static final String DISK_PROBE = "/zookeeper/quorate-disk";
 
-    /// The parent of the operator's rules for clients. Only the super user may create it.
+    /// The parent of the operator's rules for clients.
     public static final String CLIENT_RULES = "/zookeeper/quorate-clients";
+
+    /// The paths of the znodes of stopping servers begin with this.
+    public static final String STOP_QUEUE_PREFIX = "/zookeeper/stopping-";
 
     /// The system znodes. Every tree has them, and they cannot be deleted.
     private static final Set<String> SYSTEM_PATHS = Set.of(ROOT, "/zookeeper", "/zookeeper/quota", "/zookeeper/config");
@@ -40,6 +43,11 @@ public final class ZnodePath {
             }
         }
         return true;
+    }
+
+    /// Whether servers act on this znode, so that only the super user may create or delete it. Its parent is open.
+    public static boolean isServerOwned(String path) {
+        return path.equals(CLIENT_RULES) || path.startsWith(STOP_QUEUE_PREFIX);
     }
 
     private static boolean isEmptyOrRelative(String path, int start, int end) {

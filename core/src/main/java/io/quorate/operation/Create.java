@@ -93,12 +93,7 @@ final class Create {
     }
 
     private static ErrorCode validate(String path, Znode parent, Caller caller, WriteContext context) {
-        if (!context.allows(parent, Acl.CREATE, caller)) {
-            return ErrorCode.NO_AUTH;
-        }
-        if (path.equals(ZnodePath.CLIENT_RULES)
-                && !context.settings().allows(Acl.READ_ONLY, Acl.CREATE, caller.identities())) {
-            // Its parent is open, and rules can shut out every client.
+        if (!context.allowsChild(parent, path, Acl.CREATE, caller)) {
             return ErrorCode.NO_AUTH;
         }
         if (!ZnodePath.isValid(path) || ZooKeeperLimits.isInvalidLimitsPath(path)) {

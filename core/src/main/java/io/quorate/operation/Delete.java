@@ -23,7 +23,7 @@ final class Delete {
         if (parent == null) {
             return new Txn.Failed(ErrorCode.NO_NODE);
         }
-        if (!context.allows(parent, Acl.DELETE, caller)) {
+        if (!context.allowsChild(parent, path, Acl.DELETE, caller)) {
             return new Txn.Failed(ErrorCode.NO_AUTH);
         }
         Znode znode = context.tree().findForUpdate(path);

@@ -54,7 +54,7 @@ final class RemoveRecursive {
             return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
         }
         Znode parent = context.tree().find(ZnodePath.parent(path));
-        if (parent != null && !context.allows(parent, Acl.DELETE, caller)) {
+        if (parent != null && !context.allowsChild(parent, path, Acl.DELETE, caller)) {
             return new Txn.Failed(ErrorCode.NO_AUTH);
         }
         Znode top = parent == null ? null : parent.child(ZnodePath.name(path));

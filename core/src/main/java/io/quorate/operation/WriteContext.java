@@ -1,6 +1,8 @@
 package io.quorate.operation;
 
 import io.quorate.auth.AuthSettings;
+import io.quorate.model.Acl;
+import io.quorate.model.ZnodePath;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
@@ -44,6 +46,12 @@ public record WriteContext(
 
     boolean allows(Znode znode, int permission, Caller caller) {
         return settings.allows(znode.acl(), permission, caller.identities());
+    }
+
+    /// Whether the caller may create or delete the znode at `path`.
+    boolean allowsChild(Znode parent, String path, int permission, Caller caller) {
+        return allows(parent, permission, caller)
+                && (!ZnodePath.isServerOwned(path) || settings.allows(Acl.READ_ONLY, permission, caller.identities()));
     }
 
     /// Returns a copy with another tree, for the next operation of a multi.

@@ -6,6 +6,7 @@ import io.quorate.model.ServerId;
 import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
+import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
 import java.io.IOException;
 import java.util.Comparator;
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The order of the servers that are about to stop: each has an ephemeral znode `/zookeeper/stopping-ID-SEQUENCE`.
 /// Without it, two servers that are stopped together could each count on the other. A znode outlasts its server by the
-/// session timeout, so that the others still see it while the server shuts down.
+/// session timeout, so that the others still see it while the server shuts down. Only the super user may create
+/// or delete such a znode.
 final class StopQueue implements AutoCloseable {
     private static final String PARENT = "/zookeeper";
     private static final Pattern ENTRY = Pattern.compile("stopping-(\\d{1,18})-(\\d{10})");
@@ -40,16 +42,26 @@ final class StopQueue implements AutoCloseable {
         try {
             if (session == null) {
                 session = server.openSession();
-                String path = ZnodePath.child(PARENT, "stopping-" + self + "-");
+                String path = ZnodePath.STOP_QUEUE_PREFIX + self + "-";
                 session.call(new Request.Create(
                         OpCode.CREATE, path, new byte[0], List.copyOf(Acl.READ_ONLY), EPHEMERAL_SEQUENTIAL, 0));
             }
             var children = (Response.Names) session.call(new Request.Watchable(OpCode.GET_CHILDREN, PARENT, false));
-            return order(children.names(), self);
+            return order(withoutPersistent(children.names(), server.appliedTree()), self);
         } catch (IOException e) {
             close();
             throw e;
         }
+    }
+
+    /// A leader that runs ZooKeeper or a release before 0.7.0 lets any client create such znodes. A persistent one
+    /// would
+    /// block stops for ever. A znode that `tree` lacks counts, as that is the safe side.
+    static List<String> withoutPersistent(List<String> names, Tree tree) {
+        return names.stream()
+                .filter(name ->
+                        !(tree.find(ZnodePath.child(PARENT, name)) instanceof Znode znode) || znode.isEphemeral())
+                .toList();
     }
 
     /// A server that has lost its connection has several znodes for a while. Its own place is that of the last, and

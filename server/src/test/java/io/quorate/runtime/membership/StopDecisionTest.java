@@ -5,7 +5,13 @@ import static io.quorate.runtime.membership.StopDecision.STOP;
 import static io.quorate.runtime.membership.StopDecision.WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.model.Acl;
+import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
+import io.quorate.model.SessionId;
+import io.quorate.protocol.txn.Txn;
+import io.quorate.protocol.txn.TxnHeader;
+import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.Member;
 import java.util.List;
@@ -60,5 +66,21 @@ final class StopDecisionTest {
         assertThat(StopQueue.order(names, new ServerId(3))).isEqualTo(ids("23"));
         assertThat(StopQueue.order(names, new ServerId(2))).isEqualTo(ids("32"));
         assertThat(StopQueue.order(names, new ServerId(1))).isEqualTo(ids("321"));
+    }
+
+    @Test
+    void aPersistentZnodeIsNotInTheQueue() {
+        List<String> names = List.of("stopping-1-0000000000", "stopping-2-0000000001", "stopping-3-0000000002");
+        Tree tree = with(Tree.initial(), new Txn.CreateSession(10_000));
+        for (int i = 0; i < 2; i++) {
+            String path = "/zookeeper/" + names.get(i);
+            tree = with(tree, new Txn.Create(OpCode.CREATE, path, new byte[0], Acl.READ_ONLY, i == 1, i + 1, 0));
+        }
+        assertThat(StopQueue.withoutPersistent(names, tree)).isEqualTo(names.subList(1, 3));
+    }
+
+    private static Tree with(Tree tree, Txn txn) {
+        return tree.apply(new TxnHeader(new SessionId(1), 0, tree.zxid().next(), 0), txn)
+                .tree();
     }
 }

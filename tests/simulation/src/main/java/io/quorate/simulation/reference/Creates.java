@@ -43,14 +43,14 @@ final class Creates {
         if (parent == null) {
             return new Txn.Failed(ErrorCode.NO_NODE);
         }
-        if (!Permissions.allow(parent.acl(), Acl.CREATE, requester.identities())) {
-            return new Txn.Failed(ErrorCode.NO_AUTH);
-        }
         int counter = parent.stat().cversion();
         boolean sequential = create.flags() == SEQUENTIAL
                 || create.flags() == (SEQUENTIAL | EPHEMERAL)
                 || create.flags() == SEQUENTIAL_TTL;
         String path = sequential ? asked + String.format(Locale.ROOT, "%010d", counter) : asked;
+        if (!Permissions.allowChild(parent.acl(), path, Acl.CREATE, requester.identities())) {
+            return new Txn.Failed(ErrorCode.NO_AUTH);
+        }
         if (!ZnodePath.isValid(path) || Quotas.isLimitsWithoutSubtree(path)) {
             return new Txn.Failed(ErrorCode.BAD_ARGUMENTS);
         }

@@ -148,7 +148,7 @@ record Extensions(TentativeState tentative, Requester requester) {
             return ErrorCode.BAD_ARGUMENTS;
         }
         ZnodeVersion parent = tentative.find(ZnodePath.parent(path));
-        return parent == null || Permissions.allow(parent.acl(), Acl.DELETE, requester.identities())
+        return parent == null || Permissions.allowChild(parent.acl(), path, Acl.DELETE, requester.identities())
                 ? ErrorCode.OK
                 : ErrorCode.NO_AUTH;
     }

@@ -36,6 +36,12 @@ final class Permissions {
         return false;
     }
 
+    /// Whether these identities may create or delete `path` below a parent with this ACL.
+    static boolean allowChild(List<Acl> acl, String path, int wanted, List<Identity> identities) {
+        boolean ofServers = path.equals("/zookeeper/quorate-clients") || path.startsWith("/zookeeper/stopping-");
+        return allow(ofServers ? Acl.READ_ONLY : acl, wanted, identities) && allow(acl, wanted, identities);
+    }
+
     private static boolean matchesAny(Identity named, List<Identity> identities) {
         if (named.equals(Identity.ANYONE)) {
             return true;

@@ -11,9 +11,12 @@ import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.transport.NettyVersion;
+import io.quorate.transport.PeerFailures;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
@@ -123,6 +126,21 @@ public final class Server implements AutoCloseable {
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
+    }
+
+    /// Whether a start has nothing more to wait for: this server does its work, or it has no leader to find.
+    boolean hasSettled() {
+        Status status = status();
+        if (status.isActive() || stats.recentEvents().impasse() != null) {
+            return true;
+        }
+        List<ServerId> others = new ArrayList<>(status.config().voterIds());
+        others.remove(stats.config().membership().self());
+        boolean someAreDown = others.removeAll(stats.recentEvents().peerFailures().stream()
+                .map(PeerFailures.Current::server)
+                .toList());
+        // The voters that are down may be started only after this server.
+        return someAreDown && !status.config().isQuorum(others);
     }
 
     /// Returns the status that the replica published last.

@@ -59,8 +59,10 @@ final class StopQueue implements AutoCloseable {
     /// block stops for ever. A znode that `tree` lacks counts, as that is the safe side.
     static List<String> withoutPersistent(List<String> names, Tree tree) {
         return names.stream()
-                .filter(name ->
-                        !(tree.find(ZnodePath.child(PARENT, name)) instanceof Znode znode) || znode.isEphemeral())
+                .filter(name -> {
+                    Znode znode = tree.find(ZnodePath.child(PARENT, name));
+                    return znode == null || znode.isEphemeral();
+                })
                 .toList();
     }
 

@@ -39,7 +39,8 @@ RUN if quorate rehearse; then chmod a+r /opt/quorate/lib/*.aot; else \
 ENV QUORATE_STARTS_AS=$START_AS QUORATE_LEAVE_ROOT=/opt/quorate/packaging/container/as-server-user \
     QUORATE_SERVER_OPTIONS=/usr/local/lib/server-options
 # Compose keeps these when it recreates a container. Confluent's own two would hide a mount at /var/lib/zookeeper.
-VOLUME /data /datalog /conf /logs /var/lib/zookeeper /bitnami
+# The last one is Confluent's third. Its age shows whether this container replaces one of that image.
+VOLUME /data /datalog /conf /logs /var/lib/zookeeper /bitnami /etc/zookeeper/secrets
 WORKDIR /opt/quorate
 USER $START_AS
 EXPOSE 2181 2888 3888 8080

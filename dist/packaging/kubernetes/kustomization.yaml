@@ -2,6 +2,9 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
+  - quorum-secret.yaml
+  # Remove this line if your own policies cover the pods: it would open the client port to everybody.
+  - network-policy.yaml
   - services.yaml
   - servers.yaml
 configMapGenerator:

@@ -51,6 +51,10 @@ spec:
         - name: configuration
           configMap:
             name: quorate
+        - name: quorum-secret
+          secret:
+            secretName: "quorate-quorum"
+            items: [{key: token, path: token}]
       # A server stops within seconds, unless the quorum needs it: then it serves until the missing one is back.
       terminationGracePeriodSeconds: 86400
       affinity:
@@ -81,6 +85,9 @@ spec:
             - name: configuration
               mountPath: /conf
               readOnly: true
+            - name: quorum-secret
+              mountPath: /quorum
+              readOnly: true
             - name: data
               mountPath: /data
             # Not an emptyDir, with which `kubectl drain` refuses to evict the pod.
@@ -103,6 +110,17 @@ spec:
                 echo "This volume has the data of another chart, in data/version-2. See docs/kubernetes.md." >&2
                 exit 2
               fi
+              # Data without this file are from servers that do not log in yet, and that a required login would shut out.
+              if [ -d version-2 ] && [ ! -e loginIsRequired ]; then mode=accept; else mode=require; fi
+              mode=${SECRET_MODE:-$mode}
+              if [ "$mode" != require ]; then
+                echo "Warning: this server admits servers that do not log in. See Upgrade in docs/kubernetes.md." >&2
+                rm -f loginIsRequired
+              elif [ ! -e loginIsRequired ]; then
+                touch loginIsRequired && sync loginIsRequired . || exit 2
+              fi
+              flags+=("-Dzookeeper.quorum.auth.secretMode=$mode")
+              # Without effect, unless the members on the volume have client addresses.
               flags+=("-Dzookeeper.advertisedClientHost=$(hostname -f)")
               flags+=(-Dzookeeper.joinAs=participant)
               # /tmp is on the data volume. A collection must not wait for it to write the JVM's counters or a GC log.

@@ -6,8 +6,10 @@
 replicaCount: null
 # Set this when you raise replicas from 1, and keep it: the volumes of such a release have other names.
 grownFromOne: false
-# Only in this chart: the servers publish no client addresses, with which Curator 5.5 and older would lose a chroot.
-# Choose at installation. You then cannot change replicas, or have observers.
+# Set this once in a release from 0.6.0 or older. Its servers then stop publishing their client addresses, with which
+# Curator 5.5 and older lose a chroot. Afterwards you cannot roll back to that version.
+removeClientAddresses: false
+# Keep this in a release that was installed with it. It fixes the members: you cannot change replicas, or have observers.
 unlistedClientPorts: false
 # Replaces "quorate" in the names.
 nameOverride: ""
@@ -61,8 +63,13 @@ auth:
     clientPassword: ""
     # In place of the passwords, with the keys server-password and client-password.
     existingSecret: ""
-  # Servers and backups must log in to each other.
+  # Servers and backups log in to each other, unless they have certificates. Kubernetes generates their secret.
   quorum:
+    # Only in this chart: accept, send or require, the steps for a release from 0.6.0 or older. See docs/kubernetes.md.
+    secretMode: ""
+    # Only in this chart: an existing Secret with the key `token`, in place of the generated one.
+    secretName: ""
+    # Use the following users and passwords instead of that secret.
     enabled: false
     serverUsers: ""
     serverPasswords: ""

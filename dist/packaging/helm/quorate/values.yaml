@@ -60,9 +60,10 @@ tls:
   quorumSecret: ""
 
 networkPolicy:
-  # Only servers and backups reach the ports between servers.
-  enabled: false
-  # Who reaches the client port and the metrics port, as in `from` of a NetworkPolicy. Default: pods of this namespace.
+  # auto: only servers and backups reach the ports between servers, and all other ports are open to everybody.
+  # true: the other ports are closed too, except as below. false: no policy; use it if your own policies cover the pods.
+  enabled: auto
+  # With true: who reaches the client port and the metrics port, as in `from` of a NetworkPolicy.
   clients:
     - podSelector: {}
   metrics:

@@ -53,6 +53,12 @@ volumes:
   - name: configuration
     configMap:
       name: {{ .name }}
+  {{- with .secret }}
+  - name: quorum-secret
+    secret:
+      secretName: {{ quote .name }}
+      items: [{key: token, path: token}]
+  {{- end }}
   {{- range $directory, $secret := .mounts }}
   - name: {{ $directory }}-tls
     secret:
@@ -70,6 +76,11 @@ volumeMounts:
   - name: configuration
     mountPath: /conf
     readOnly: true
+  {{- if .secret }}
+  - name: quorum-secret
+    mountPath: /quorum
+    readOnly: true
+  {{- end }}
   {{- range $directory, $secret := .mounts }}
   - name: {{ $directory }}-tls
     mountPath: /tls/{{ $directory }}
@@ -94,4 +105,17 @@ volumeMounts:
 {{- end }}
 {{- with .extraEnvVars }}{{ toYaml . | nindent 0 }}{{ end }}
 {{- end }}
+{{- end -}}
+
+{{- /* Takes a zoo.cfg. The ports of server 1, whether its line has those for clients or not. */ -}}
+{{- define "quorate.portsIn" -}}
+{{- $line := print (regexFind "\nserver\\.1=.*" .) ";;" | split ";" }}
+{{- $line._0 }};{{ $line._1 | default (regexFind "\nclientPort=.*" . | trimPrefix "\nclientPort=") }};
+{{- $line._2 | default (regexFind "\nsecureClientPort=.*" . | trimPrefix "\nsecureClientPort=") }}
+{{- end -}}
+
+{{- /* Takes a zoo.cfg and a secretMode. The number of steps, 0 to 3, towards a required login between servers. */ -}}
+{{- define "quorate.loginSteps" -}}
+{{- if contains "\nquorum.auth.secretPath=" (first .) }}{{ get (dict "accept" 1 "send" 2) (last .) | default 3 }}
+{{- else }}{{ regexFindAll "\nquorum.auth.*Sasl=true" (first .) 3 | len }}{{ end }}
 {{- end -}}

@@ -167,7 +167,7 @@
     {{- if or $auth.serverUsers $auth.existingSecret }}{{ $_ := set $ignored (printf "auth.%s (not enabled)" $use) true }}{{ end }}
   {{- else if or $auth.clientUser (ne $section "Client") }}
     {{- $needs := printf "auth.%s.enabled needs auth.%s." $use $use }}
-    {{- $logins = append $logins (dict "name" (print "JAAS_" $section "_USER") "value" (get $auth $user | required (print $needs $user ".") | toString)) }}
+    {{- $logins = append $logins (dict "name" (print "JAAS_" $section "_USER") "value" (get $auth $user | required (print $needs $user ".") | include "quorate.text" | replace "$" "$$")) }}
     {{- $logins = append $logins (dict "name" (print "JAAS_" $section "_PASSWORD") "valueFrom" (dict "secretKeyRef" (dict "name" ($auth.existingSecret | default (print $name "-passwords")) "key" $entry))) }}
     {{- if not $auth.existingSecret }}{{ $_ := set $passwords $entry (get $auth $password | required (print $needs $password " or existingSecret.")) }}{{ end }}
   {{- end }}
@@ -176,7 +176,26 @@
 {{- if $v.auth.quorum.enabled }}
   {{- range list "enable" "learnerRequire" "serverRequire" }}{{ $_ := set $keys (print "quorum.auth." . "Sasl") true }}{{ end }}
 {{- end }}
-{{- range $key, $value := $v.config }}{{ $_ := set $keys $key $value }}{{ end }}
+{{- range $key, $value := $v.config }}
+  {{- /* As in the image: a pair of backslashes is one escape, and a single one in a password is a character. */}}
+  {{- if and (kindIs "string" $value) (hasSuffix "password" (lower $key)) }}{{ $value = regexReplaceAll `\\\\?` $value `\\` }}
+  {{- else if and (kindIs "string" $value) (regexMatch `(^|[^\\])(\\\\)*\\$` $value) }}{{ $value = print $value `\` }}{{ end }}
+  {{- $_ := set $keys $key $value }}
+{{- end }}
+
+{{- /* The secret of the servers, unless the user has set up SASL or certificates. An empty mode leaves it to each volume. */}}
+{{- $certified := and $v.tls.quorum.enabled (eq (get $keys "ssl.quorum.clientAuth" | default "need" | toString | lower) "need") }}
+{{- $secret := dict }}
+{{- if not (or $certified (hasKey $keys "quorum.auth.enableSasl")) }}
+  {{- $former := lookup "v1" "ConfigMap" .Release.Namespace $name }}
+  {{- $mode := $v.auth.quorum.secretMode }}
+  {{- if $mode }}
+  {{- else if and (eq $replicas 1) (not $v.observers.replicaCount) }}{{ $mode = "require" }}
+  {{- else if contains "\nquorum.auth.secretPath=" (dig "data" "zoo.cfg" "" $former) }}{{ $mode = dig "data" "secretMode" "" $former }}
+  {{- else if $former }}{{ $mode = "accept" }}
+  {{- end }}
+  {{- $secret = dict "name" ($v.auth.quorum.secretName | default (print $name "-quorum")) "mode" $mode }}
+{{- end }}
 
 {{- range $v.extraEnvVars }}
   {{- if and (regexMatch "^(ZOO_|ALLOW_ANONYMOUS_LOGIN)" .name) (not (regexMatch "^ZOO_LOG_(DIR|FILE|FORMAT)$" .name)) }}
@@ -191,7 +210,7 @@
 {{- end }}
 {{- $_ := set $v.metrics "open" (or $v.monitoring.podMonitor (ne (toString $v.metrics.enabled) "false")) }}
 
-{{- range $key, $value := dict "name" $name "sets" $sets "single" (eq $replicas 1) "pullSecrets" $pullSecrets "ports" $ports "keys" $keys "mounts" $mounts "passwords" $passwords "logins" $logins "jaas" (.Files.Get "files/jaas.sh") "storageClass" $class "ignored" $ignored "onlyTls" (or $v.tls.clientSecret $v.service.disableBaseClientPort) }}
+{{- range $key, $value := dict "name" $name "secret" $secret "listed" (and (or $v.tls.clientSecret $v.service.disableBaseClientPort) (not $v.unlistedClientPorts)) "sets" $sets "single" (eq $replicas 1) "pullSecrets" $pullSecrets "ports" $ports "keys" $keys "mounts" $mounts "passwords" $passwords "logins" $logins "jaas" (.Files.Get "files/jaas.sh") "storageClass" $class "ignored" $ignored "onlyTls" (or $v.tls.clientSecret $v.service.disableBaseClientPort) }}
   {{- $_ := set $v $key $value }}
 {{- end }}
 {{- toJson $v }}

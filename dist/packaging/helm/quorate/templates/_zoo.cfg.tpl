@@ -1,7 +1,7 @@
 {{- define "quorate.zooCfg" -}}
 # The configuration of all servers. docs/configuration.md explains the keys, and which of them take effect without a restart.
 {{- range $key, $value := .keys }}
-{{- if regexMatch "^((server|group|weight)\\..*|data(Log)?Dir|(secureC|c)lientPort|reconfig.*|dynamicConfigFile|permanentServers|joinAs|advertisedClientHost|stopKeepsQuorum|quorumListenOnAllIPs|sslQuorum|admin\\.(server.*|enableServer|tokenPath|forceHttps)|metricsProvider\\.(className|httpPort))$" $key }}
+{{- if regexMatch "^((server|group|weight)\\..*|data(Log)?Dir|(secureC|c)lientPort|reconfig.*|dynamicConfigFile|permanentServers|joinAs|advertisedClientHost|stopKeepsQuorum|quorumListenOnAllIPs|sslQuorum|quorum\\.auth\\.secret.*|admin\\.(server.*|enableServer|tokenPath|forceHttps)|metricsProvider\\.(className|httpPort))$" $key }}
 {{- fail (printf "config.%s cannot be set: the pods, ports and volumes of the chart depend on it. Remove it." $key) }}
 {{- end }}
 {{- if not (kindIs "invalid" $value) }}
@@ -12,23 +12,23 @@ dataDir=/data
 {{- with .dataLogDir }}
 dataLogDir={{ . }}
 {{- end }}
-{{- if .unlistedClientPorts }}
+{{- if not .listed }}
 
 # Without client ports in the members' lines, Curator keeps its connect string, and so its chroot.
 {{- range $name, $port := .ports }}
 {{ or $.tls.clientSecret (eq $name "tls") | empty | ternary "clientPort" "secureClientPort" }}={{ $port }}
 {{- end }}
-{{- else }}
+{{- end }}
+{{- if not .unlistedClientPorts }}
 
-# For a server with an empty volume. The members in force are kept on each volume, with full names for clients.
+# For a server with an empty volume. The members in force are kept on each volume.
 # List servers 6 and 7 as observers, or four new ones would be a quorum. They join as voters.
 {{- end }}
 {{- range $set := .sets }}
 {{- range .ids }}
 server.{{ . }}={{ $set.name }}-{{ . }}.{{ $set.headless }}:{{ $.containerPorts.follower }}:{{ $.containerPorts.election }}
-{{- if not $.unlistedClientPorts }}
-{{- if gt (int .) 5 }}:observer{{ end }};{{ if $.tls.clientSecret }};{{ end }}{{ $.ports.client | default "" }}{{ with $.ports.tls }};{{ . }}{{ end }}
-{{- end }}
+{{- if and (gt (int .) 5) (not $.unlistedClientPorts) }}:observer{{ end }}
+{{- if $.listed }};;{{ values $.ports | first }}{{ end }}
 {{- end }}
 {{- end }}
 reconfigEnabled=true
@@ -51,6 +51,10 @@ db.autocreate=false
 {{- end }}
 # A pod's DNS name may resolve only some time after its start.
 quorumListenOnAllIPs=true
+{{- if .secret }}
+# Servers and backups log in to each other.
+quorum.auth.secretPath=/quorum/token
+{{- end }}
 {{- if .tls.quorum.enabled }}
 sslQuorum=true
 {{- end }}

@@ -1,9 +1,10 @@
 {{- $v := include "quorate.values" . | fromJson }}
 {{- $zooCfg := include "quorate.zooCfg" $v }}
 {{- /* Only Helm itself can look into the cluster. Without these checks, the update is rejected or stops at the first pod. */}}
-{{- with lookup "v1" "ConfigMap" .Release.Namespace $v.name | dig "data" "zoo.cfg" "" }}
-  {{- $former := . }}
-  {{- if ne (regexMatch "\n(secureC|c)lientPort=" $former) $v.unlistedClientPorts }}
+{{- with lookup "v1" "ConfigMap" .Release.Namespace $v.name | dig "data" dict }}
+  {{- $former := get . "zoo.cfg" }}
+  {{- $selector := lookup "apps/v1" "StatefulSet" $.Release.Namespace $v.name | dig "spec" "selector" "matchLabels" dict }}
+  {{- if and $selector (ne (hasKey $selector "fixed-members") $v.unlistedClientPorts) }}
     {{- fail "You cannot change unlistedClientPorts while the ensemble runs. Keep the value as it was, or restore a backup into a new release." }}
   {{- end }}
   {{- $members := "(?m)^(server\\..*|clientPort|secureClientPort)=.*" }}
@@ -15,14 +16,20 @@
   {{- else if not (or $v.single $v.grownFromOne) }}
     {{- fail "To grow from one server, also set grownFromOne=true." }}
   {{- end }}
-  {{- range $change, $line := dict "add or remove TLS for clients, or change ports" "server.1=.*" "add or remove TLS between servers" "sslQuorum=" "change dataLogDir" "dataLogDir=.*" }}
+  {{- if ne (include "quorate.portsIn" $former) (include "quorate.portsIn" $zooCfg) }}
+    {{- fail "You cannot add or remove TLS for clients, or change ports while the ensemble runs. Keep the values as they were, or restore a backup into a new release." }}
+  {{- end }}
+  {{- range $change, $line := dict "add or remove TLS between servers" "sslQuorum=" "change dataLogDir" "dataLogDir=.*" }}
     {{- if ne (regexFind (print "\n" $line) $former) (regexFind (print "\n" $line) $zooCfg) }}
       {{- fail (printf "You cannot %s while the ensemble runs. Keep the values as they were, or restore a backup into a new release." $change) }}
     {{- end }}
   {{- end }}
-  {{- $sasl := "\nquorum.auth.*Sasl=true" }}
-  {{- if not (has (sub (regexFindAll $sasl $former 3 | len) (regexFindAll $sasl $zooCfg 3 | len) | int) (list -1 0 1)) }}
-    {{- fail "While the ensemble runs, a change of auth.quorum.enabled takes three upgrades. See docs/kubernetes.md." }}
+  {{- $before := include "quorate.loginSteps" (list $former (get . "secretMode")) | int }}
+  {{- $after := include "quorate.loginSteps" (list $zooCfg (get $v.secret "mode")) | int }}
+  {{- $sameLogin := eq (contains "\nquorum.auth.secretPath=" $former) (not (empty $v.secret)) }}
+  {{- $alone := and $v.single (not $v.observers.replicaCount) }}
+  {{- if not (or $alone (le (max $before $after) 1) (and $sameLogin (has (sub $before $after | int) (list -1 0 1)))) }}
+    {{- fail "While the ensemble runs, the login between servers changes by one step in each upgrade. See Authentication in docs/kubernetes.md." }}
   {{- end }}
 {{- else }}
   {{- range list (print "data-" $v.name "-0") (print (or $v.single $v.grownFromOne | empty | ternary "single-" "data-") $v.name "-1") }}
@@ -37,6 +44,10 @@ kind: ConfigMap
 data:
   zoo.cfg: |
     {{- $zooCfg | nindent 4 }}
+  {{- with $v.secret.mode }}
+  # For the next upgrade.
+  secretMode: {{ . }}
+  {{- end }}
   {{- if $v.onlyTls }}
   # For the tools in the pods.
   client.properties: |

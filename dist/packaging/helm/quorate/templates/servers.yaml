@@ -131,8 +131,23 @@ spec:
               {{- trim $v.jaas | nindent 14 }}
               flags+=("-Djava.security.auth.login.config=$JAAS_FILE")
               {{- end }}
+              {{- if $v.secret }}
+              # Data without this file are from servers that do not log in yet, and that a required login would shut out.
+              if [ -d version-2 ] && [ ! -e loginIsRequired ]; then mode=accept; else mode=require; fi
+              mode=${SECRET_MODE:-$mode}
+              if [ "$mode" != require ]; then
+                echo "Warning: this server admits servers that do not log in. See Upgrade in docs/kubernetes.md." >&2
+                rm -f loginIsRequired
+              elif [ ! -e loginIsRequired ]; then
+                touch loginIsRequired && sync loginIsRequired . || exit 2
+              fi
+              flags+=("-Dzookeeper.quorum.auth.secretMode=$mode")
+              {{- end }}
+              {{- if and $v.removeClientAddresses (not $v.listed) }}
+              flags+=(-Dzookeeper.advertisedClientHost=none)
               {{- /* The certificate in tls.clientSecret may lack the full names. */}}
-              {{- if not (or $v.tls.clientSecret $v.unlistedClientPorts) }}
+              {{- else if not (or $v.tls.clientSecret $v.unlistedClientPorts) }}
+              # Without effect, unless the members on the volume have client addresses.
               flags+=("-Dzookeeper.advertisedClientHost=$(hostname -f)")
               {{- end }}
               {{- if not (or (and .votes $v.single) $v.unlistedClientPorts) }}
@@ -154,6 +169,7 @@ spec:
             {{- $env := dict "ZOO_LOG_DIR" "/data/logs" }}
             {{- /* JMXPORT in `env` opens no port without JMXDISABLE=false, as in release 0.3.0. */}}
             {{- if ($v.env).JMXPORT }}{{ $_ := set $env "JMXDISABLE" true }}{{ end }}
+            {{- with $v.secret.mode }}{{ $_ := set $env "SECRET_MODE" . }}{{ end }}
             {{- with .heap }}{{ $_ := set $env "ZK_SERVER_HEAP" . }}{{ end }}
             {{- with $v.jvmFlags }}{{ $_ := set $env "CHART_JVMFLAGS" . }}{{ end }}
             {{- /* For the tools in the pod. */}}

@@ -266,6 +266,11 @@ public interface ServerStats {
         }
     }
 
+    /// The [#peers], with the client addresses that they presumably have if their lines have none.
+    default List<Peer> reachablePeers() {
+        return PresumedPorts.added(peers(), configured());
+    }
+
     /// The settings that only a member of an ensemble has.
     record Membership(int initLimitTicks, int syncLimitTicks, int electionPort, int quorumPort) {}
 

@@ -152,7 +152,10 @@ record BitnamiDialect(Container container) implements Dialect {
                         + ": expected HOST:PORT:PORT, or HOST:PORT:PORT::ID, as in Bitnami's image.");
             }
             String key = "server." + (server.group(2) == null ? String.valueOf(i + 1) : server.group(2));
-            String line = server.group(1) + ";" + keys.get("clientPort");
+            // Bitnami's image always appends the client port, with which Curator 5.5 and older lose their chroot. But
+            // `reconfig -add` needs one, and Curator would then connect only to the added server.
+            boolean listsPort = variables().isYes("ZOO_RECONFIG_ENABLED");
+            String line = server.group(1) + (listsPort ? ";" + keys.get("clientPort") : "");
             // A single entry means a standalone server.
             if (servers.size() > 1 && keys.put(key, line) != null) {
                 throw new CommandException("ZOO_SERVERS has " + key + " twice: give each server an id of its own.");

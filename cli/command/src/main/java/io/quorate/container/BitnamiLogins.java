@@ -69,6 +69,10 @@ record BitnamiLogins(Container container, Variables variables) {
     private Map<String, String> passwords(String prefix) {
         List<String> users = variables.list(prefix + "_USERS", BitnamiDialect.SEPARATOR);
         List<String> passwords = variables.list(prefix + "_PASSWORDS", BitnamiDialect.SEPARATOR);
+        if (users.size() == 1 && passwords.size() > 1) {
+            // The separators belong to the only password.
+            passwords = List.of(variables.get(prefix + "_PASSWORDS").strip());
+        }
         if (users.size() != passwords.size()) {
             throw new CommandException(prefix + "_USERS has " + users.size() + " entries and " + prefix
                     + "_PASSWORDS has " + passwords.size() + ": give each user one password.");
@@ -97,7 +101,13 @@ record BitnamiLogins(Container container, Variables variables) {
         return name + " {\n  org.apache.zookeeper.server.auth.DigestLoginModule required" + options + ";\n};\n";
     }
 
+    /// Java expands `${...}` in a value, and has no escape for it. Our reader defines the property `quorate.dollar`.
     private static String option(String name, String value) {
-        return "\n  " + name + "=\"" + value.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
+        return "\n  " + quoted(name) + "=" + quoted(value).replace("${", "${quorate.dollar}{");
+    }
+
+    private static String quoted(String text) {
+        String escaped = text.replace("\\", "\\\\").replace("\"", "\\\"");
+        return '"' + escaped.replace("\n", "\\n").replace("\r", "\\r") + '"';
     }
 }

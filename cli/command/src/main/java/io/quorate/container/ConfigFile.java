@@ -11,11 +11,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
@@ -27,6 +30,9 @@ record ConfigFile(Container container, String path) {
 
     /// A file beside it has a checksum of the keys that the server does not rewrite.
     private static final String SETTINGS_SUFFIX = ".checksum";
+
+    private static final Pattern BACKSLASHES = Pattern.compile("\\\\+");
+    private static final Pattern FINAL_BACKSLASHES = Pattern.compile("\\\\+(?=[\r\n]|\\z)");
 
     private static final Set<String> REWRITTEN_KEYS = Set.of(
             "dynamicConfigFile",
@@ -71,9 +77,9 @@ record ConfigFile(Container container, String path) {
         return Long.toHexString(checksum.getValue());
     }
 
-    /// Values are written as they are, as the other images do, so a backslash in them is an escape. A file that was
-    /// written from the same keys stays, with its edits.
-    void write(Map<String, String> keys) throws IOException {
+    /// A file that was written from the same keys stays, with its edits.
+    void write(Map<String, String> variables) throws IOException {
+        Map<String, String> keys = escaped(variables);
         String header = header(linesOf(keys));
         if (!text().startsWith(header)) {
             replace(path, header + linesOf(keys));
@@ -89,7 +95,8 @@ record ConfigFile(Container container, String path) {
     }
 
     /// Like {@link #write}, but keeps the members, which a reconfiguration may have changed.
-    void writeSettings(Map<String, String> keys) throws IOException {
+    void writeSettings(Map<String, String> variables) throws IOException {
+        Map<String, String> keys = escaped(variables);
         String header = header(linesOf(keys));
         if (!text().startsWith(header)) {
             Map<String, String> former = read();
@@ -145,6 +152,22 @@ record ConfigFile(Container container, String path) {
         var lines = new StringBuilder();
         keys.forEach((key, value) -> lines.append(key).append('=').append(value).append('\n'));
         return lines.toString();
+    }
+
+    /// The other images write values as they are, so their users double backslashes, and such a pair stays one escape.
+    /// A single backslash in a password is a character, and no value reaches beyond its line.
+    private static Map<String, String> escaped(Map<String, String> variables) {
+        Map<String, String> keys = new LinkedHashMap<>(variables);
+        keys.replaceAll((key, value) -> {
+            boolean isPassword = key.toLowerCase(Locale.ROOT).endsWith("password");
+            return (isPassword ? BACKSLASHES : FINAL_BACKSLASHES)
+                    .matcher(value)
+                    .replaceAll(found -> Matcher.quoteReplacement(
+                            found.group() + "\\".repeat(found.group().length() % 2)))
+                    .replace("\n", "\\n")
+                    .replace("\r", "\\r");
+        });
+        return keys;
     }
 
     private void replace(String name, String text) throws IOException {

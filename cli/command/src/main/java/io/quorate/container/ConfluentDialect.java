@@ -142,10 +142,6 @@ record ConfluentDialect(Container container) implements Dialect {
             throw new CommandException("ZOOKEEPER_SERVERS lists an ensemble: set ZOOKEEPER_SERVER_ID to the position"
                     + " of this server in that list, from 1.");
         }
-        if (!container.isOnVolume(data) && !container.hasHistory(data)) {
-            container.warn("No volume is mounted at " + data + ", so this server starts empty: the anonymous volumes"
-                    + " of Confluent's image are not taken over.");
-        }
         launch.openHttpPort(keys, variables());
         // That image has ZooKeeper 3.8 or older, without these commands. It ignores JMXPORT.
         launch.keepZnodesLocal();

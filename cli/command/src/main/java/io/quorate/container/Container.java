@@ -69,6 +69,11 @@ final class Container {
         return volumes.stream().anyMatch(Path.of(directory)::startsWith);
     }
 
+    /// Whether the user has mounted a volume at exactly this directory.
+    boolean isVolume(String directory) {
+        return volumes.contains(Path.of(directory));
+    }
+
     /// One volume may be mounted at both paths.
     boolean isSame(String directory, String other) throws IOException {
         return file(directory).equals(file(other))

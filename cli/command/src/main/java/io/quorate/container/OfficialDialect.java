@@ -87,7 +87,9 @@ record OfficialDialect(Container container) implements Dialect {
             addLines("ZOO_SERVERS", keys);
         } else if (variables().get("ZOO_STANDALONE_ENABLED").equalsIgnoreCase("false")
                 || variables().get("ZOO_CFG_EXTRA").matches("(?s)(?!.*server\\.).*standaloneEnabled=false.*")) {
-            keys.put("server.1", "localhost:2888:3888;2181");
+            // With the client port in this line, Curator would connect to its own localhost, and lose its chroot.
+            keys.put("server.1", "localhost:2888:3888");
+            keys.put("clientPort", "2181");
         } else {
             keys.put("clientPort", "2181");
         }

@@ -112,6 +112,11 @@ record StartGuards(Container container, Dialect dialect, String config, Map<Stri
                     + ", but this server would start empty in " + data() + ": mount them there or, if they are not"
                     + " this server's, set " + START_EMPTY + "=true.");
         }
+        if (dialect instanceof ConfluentDialect && new ConfluentVolumes(container).mayHaveHeld(data())) {
+            throw new CommandException("This server would start empty, but Confluent's image may have left its data in"
+                    + " anonymous volumes: mount them at " + ConfluentDialect.DATA + " and " + ConfluentDialect.LOGS
+                    + " (see docs/containers.md) or, if there are no data to keep, set " + START_EMPTY + "=true.");
+        }
     }
 
     /// Members may share a volume, and a new one may have the volume with the backups.

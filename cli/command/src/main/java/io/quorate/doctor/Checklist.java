@@ -141,7 +141,10 @@ record Checklist(List<ConfiguredServer> files, List<RunningServer> servers) {
                         .anyMatch(key -> file.sets(key, "true"))
                 && (!file.isEnsemble()
                         || file.sets("sslQuorum", "true")
-                        || file.sets("quorum.auth.serverRequireSasl", "true"));
+                        || file.sets("quorum.auth.serverRequireSasl", "true")
+                        || (!file.setting("quorum.auth.secretPath", "").isEmpty()
+                                && file.setting("quorum.auth.secretMode", "require")
+                                        .equals("require")));
     }
 
     /// Servers do not learn of every kind of backup.

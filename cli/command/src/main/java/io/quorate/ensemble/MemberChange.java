@@ -71,7 +71,9 @@ final class MemberChange {
         if (checks && member.votes()) {
             checkRuns(member);
         }
-        apply(id, member);
+        // One published address would become the whole connect string of every Curator, without its chroot.
+        boolean publishes = config.members().values().stream().anyMatch(Member::hasClientAddress);
+        apply(id, publishes ? member : new Member(id, member.addresses(), member.role(), null));
         return "Server " + id + " is " + (member.votes() ? "a voter" : "an observer") + " now.";
     }
 

@@ -20,10 +20,14 @@ final class ConfigTexts {
     /// The certificates of both authorities.
     static final String CLIENT_AUTHORITIES = "client-authorities.pem";
 
+    /// Without TLS, servers and backups log in to each other with the content of this file.
+    static final String SECRET = "quorum.secret";
+
     private ConfigTexts() {}
 
     /// @param voters without `self` if it joins a running ensemble
-    static String zooCfg(Settings settings, Host self, List<Host> voters) {
+    static String zooCfg(Settings settings, Host self, List<Host> voters, boolean hasSecret) {
+        String directory = settings.configDirectory(self);
         return """
                 # Server %d, on %s. The manual explains each key in keys.md.
 
@@ -50,7 +54,7 @@ final class ConfigTexts {
                 metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider
                 metricsProvider.httpPort=%d
                 admin.serverPort=%d
-                # For the commands of quorate. Every client can send these words, and sees addresses, logins and busy paths.
+                # For the commands of quorate. Every client can send these words, and sees addresses and busy paths.
                 # cons, dump and wchc add details to top, but list session ids, with which a client can take over a session.
                 4lw.commands.whitelist=srvr,mntr,conf,envi,hash,ruok,isro,stat,hotp,load,sess,conn,hour
                 %s""".formatted(
@@ -62,7 +66,7 @@ final class ConfigTexts {
                         settings.superDigest(),
                         settings.port(Port.METRICS),
                         settings.port(Port.ADMIN),
-                        settings.secure() ? serverTls(settings.configDirectory(self)) : "");
+                        settings.secure() ? serverTls(directory) : hasSecret ? serverSecret(directory) : "");
     }
 
     private static String members(Settings settings, Host self, List<Host> voters) {
@@ -75,7 +79,9 @@ final class ConfigTexts {
     private static String clientPort(Settings settings, Host self) {
         String key = settings.secure() ? "secureClientPort" : "clientPort";
         String address = self.isLoopback() ? key + "Address=" + self.name() + "\n" : "";
-        return settings.unlistedClientPorts() ? key + "=" + settings.clientPort() + "\n" + address : "";
+        String why =
+                "# Not in the lines above, from which Curator 5.5 and older would take it, and lose their chroot.\n";
+        return settings.unlistedClientPorts() ? why + key + "=" + settings.clientPort() + "\n" + address : "";
     }
 
     private static String addresses(Host self) {
@@ -89,6 +95,14 @@ final class ConfigTexts {
                 # A host may resolve its own name to a loopback address, as Debian does, or be behind NAT.
                 quorumListenOnAllIPs=true
                 """;
+    }
+
+    private static String serverSecret(String directory) {
+        return """
+
+                # Servers and backups log in to each other, on the quorum port and on the election port.
+                quorum.auth.secretPath=%s/%s
+                """.formatted(escaped(directory), SECRET);
     }
 
     private static String serverTls(String directory) {
@@ -136,7 +150,11 @@ final class ConfigTexts {
                 quorate.auth=%s
                 """.formatted(ClientConfiguration.VARIABLE, credentials);
         return !secure
-                ? login
+                ? login + """
+
+                # For quorate backup, which connects as a server does. If you move this directory, change the path.
+                quorum.auth.secretPath=%s/%s
+                """.formatted(escaped(directory), SECRET)
                 : login + """
 
                 # If you move this directory, change the paths.

@@ -126,11 +126,14 @@ final class EnsembleDirectory implements AutoCloseable {
     private void fill(List<Host> hosts, String credentials)
             throws IOException, GeneralSecurityException, InterruptedException {
         Authorities authorities = settings.secure() ? Authorities.create(keytool) : null;
+        Path operator = PrivateFiles.createDirectory(root.resolve(OPERATOR));
+        if (authorities == null) {
+            PrivateFiles.write(secret(), PrivateFiles.newSecret() + "\n");
+        }
         PrivateFiles.createDirectory(root.resolve(HOSTS));
         for (Host host : hosts) {
             writeHost(host, hosts, authorities, settings.days());
         }
-        Path operator = PrivateFiles.createDirectory(root.resolve(OPERATOR));
         PrivateFiles.write(
                 operator.resolve(ConfigTexts.CLIENT_CONFIGURATION),
                 ConfigTexts.operator(settings.secure(), operator.toString(), credentials));
@@ -142,6 +145,25 @@ final class EnsembleDirectory implements AutoCloseable {
             writeClient(FIRST_CLIENT, hosts, authorities, settings.days());
         }
         replace(Map.of(root.resolve(SETTINGS), settings.text().getBytes(UTF_8)));
+    }
+
+    private Path secret() {
+        return root.resolve(OPERATOR).resolve(ConfigTexts.SECRET);
+    }
+
+    /// Whether the servers have neither certificates nor a secret, as before 0.7.0. A new host must not have one
+    /// either.
+    boolean isOpen() throws IOException {
+        if (settings.secure() || Files.exists(secret())) {
+            return false;
+        }
+        for (Host host : hosts()) {
+            Path copy = root.resolve(HOSTS).resolve(host.name()).resolve(CONFIG).resolve(ConfigTexts.SECRET);
+            if (Files.exists(copy)) {
+                throw new CommandException(secret() + " is missing. Copy " + copy + " there.");
+            }
+        }
+        return true;
     }
 
     /// @param name has been checked
@@ -270,7 +292,11 @@ final class EnsembleDirectory implements AutoCloseable {
         Path draft = PrivateFiles.createDirectory(work.resolve("host"));
         PrivateFiles.write(PrivateFiles.createDirectory(draft.resolve(DATA)).resolve("myid"), host.id() + "\n");
         Path config = PrivateFiles.createDirectory(draft.resolve(CONFIG));
-        PrivateFiles.write(config.resolve("zoo.cfg"), ConfigTexts.zooCfg(settings, host, voters));
+        boolean hasSecret = authorities == null && !isOpen();
+        if (hasSecret) {
+            PrivateFiles.write(config.resolve(ConfigTexts.SECRET), Files.readAllBytes(secret()));
+        }
+        PrivateFiles.write(config.resolve("zoo.cfg"), ConfigTexts.zooCfg(settings, host, voters, hasSecret));
         PrivateFiles.write(config.resolve("zookeeper-env.sh"), ConfigTexts.environment(settings, host));
         if (authorities != null) {
             PrivateFiles.write(

@@ -49,8 +49,7 @@ public final class InitCommand extends Subcommand {
 
     @Option(
             names = "--unlisted-client-ports",
-            description =
-                    "Keep the client ports out of /zookeeper/config, so that Curator keeps its connect string and chroot.")
+            description = "Keep the TLS ports out of /zookeeper/config. Plain client ports are never listed there.")
     private boolean unlistedClientPorts;
 
     @Option(names = "--dir", paramLabel = "DIR", description = "The directory to write (default: ensemble).")
@@ -163,7 +162,7 @@ public final class InitCommand extends Subcommand {
         String credentials = "super:" + PrivateFiles.newSecret();
         Settings settings = new Settings(
                 secure,
-                unlistedClientPorts,
+                unlistedClientPorts || !secure,
                 config,
                 data,
                 portOffset,
@@ -192,7 +191,7 @@ public final class InitCommand extends Subcommand {
             int validDays = Objects.requireNonNullElse(days, settings.days());
             if (host != null) {
                 return instructions.afterHost(
-                        ensemble.addHost(host, validDays), ensemble.hosts().size(), validDays);
+                        ensemble.addHost(host, validDays), ensemble.hosts().size(), validDays, ensemble.isOpen());
             }
             if (client != null) {
                 ensemble.addClient(client, validDays);

@@ -31,14 +31,8 @@ record Instructions(Path root, Settings settings, Instant now) {
             lines.add(row(EnsembleDirectory.AUTHORITY, "signs the certificates; keep it, and copy it to no host"));
             lines.add(validity(settings.days()));
         } else {
-            lines.add("Without --secure, anybody who reaches the ports can read and change znodes, and join as a"
-                    + " server.");
-            if (!settings.unlistedClientPorts()) {
-                lines.add(
-                        "Warning: with these files, Curator 5.5 and older drop their chroot after a session has expired.");
-                lines.add(
-                        "A lock can then have two holders. For such clients, as in HBase 2.6, use --unlisted-client-ports.");
-            }
+            lines.add("The servers log in to each other with " + ConfigTexts.SECRET + ". Keep that file private.");
+            lines.add("Without --secure, nothing is encrypted, and clients need no login.");
         }
         lines.add("");
         lines.addAll(installation(hosts));
@@ -53,7 +47,8 @@ record Instructions(Path root, Settings settings, Instant now) {
         return lines;
     }
 
-    List<String> afterHost(Host host, int hosts, int days) {
+    /// @param open whether the servers do not authenticate each other
+    List<String> afterHost(Host host, int hosts, int days, boolean open) {
         List<String> lines = new ArrayList<>();
         lines.add("Wrote " + root.resolve(HOSTS).resolve(host.name()) + " for server " + host.id() + ".");
         if (settings.secure()) {
@@ -64,6 +59,16 @@ record Instructions(Path root, Settings settings, Instant now) {
         lines.add(command("members add " + host.id() + " " + host.name()));
         if (hosts % 2 == 0) {
             lines.add(hosts + " servers survive no more failures than " + (hosts - 1) + ": add or remove one more.");
+        }
+        if (open) {
+            lines.add("Warning: anybody who reaches the ports between these servers can read all data, and join them.");
+        }
+        boolean listsPlainPorts = !settings.secure() && !settings.unlistedClientPorts();
+        if (listsPlainPorts) {
+            lines.add("Warning: these servers publish their client ports, so Curator 5.5 and older lose their chroot.");
+        }
+        if (open || listsPlainPorts) {
+            lines.add("To change that without an outage, see \"Files of 0.6.0 and older\" in docs/three-hosts.md.");
         }
         return lines;
     }

@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
 
 /// What all hosts of an ensemble have in common. It is kept in a file, for hosts and clients that are added later.
 ///
-/// @param unlistedClientPorts whether the lines of the servers lack their client addresses
+/// @param unlistedClientPorts whether the lines of the servers lack their client addresses. With a plain one,
+/// Curator 5.5 and older lose their chroot
 /// @param configPattern the directory of `zoo.cfg` on the hosts; may contain {@link #HOST}
 /// @param dataPattern the same for `dataDir`
 /// @param days how long certificates are valid

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /// ```
 /// DIR/up.lock            held while `up` runs
 /// DIR/server-1/zoo.cfg   written once; later runs update only the ports and the data directory
-/// DIR/server-1/data/     myid, and below version-2 what the server stores
+/// DIR/server-1/data/     myid, admin.token, and below version-2 what the server stores
 /// DIR/server-1/server.log
 /// ```
 record EnsembleFiles(Path directory) {
@@ -34,6 +34,13 @@ record EnsembleFiles(Path directory) {
 
     /// If one of these keys is set, the user has configured the console's write access.
     private static final Pattern DECIDED = Pattern.compile("[\\s#!]*(console\\.changes|admin\\.serverAddress)\\b.*");
+
+    private static final String WORDS =
+            "4lw.commands.whitelist=srvr,mntr,stat,ruok,conf,envi,isro,hash,hotp,load,sess,conn,hour";
+
+    /// The lists of earlier releases, which show session ids to every user of the machine.
+    private static final Pattern FORMER_WORDS = Pattern.compile(
+            "4lw\\.commands\\.whitelist=srvr,mntr,stat,ruok,conf,envi,isro,hash,hotp(,load(,conn,hour)?)?,cons,dump,wchc");
 
     private static final String DEFAULT_ADMIN_PORT = "8080";
 
@@ -171,7 +178,7 @@ record EnsembleFiles(Path directory) {
         lines.add("dataDir=" + escaped(server.data()));
         lines.add("clientPort=" + server.clientPort());
         lines.add("clientPortAddress=" + LocalServer.HOST);
-        lines.add("4lw.commands.whitelist=srvr,mntr,stat,ruok,conf,envi,isro,hash,hotp,load,conn,hour,cons,dump,wchc");
+        lines.add(WORDS);
         lines.add("admin.serverPort=" + server.adminPort());
         lines.add(CHANGES);
         lines.addAll(ensemble.memberLines());
@@ -193,7 +200,7 @@ record EnsembleFiles(Path directory) {
     private static String upToDate(String line, LocalEnsemble ensemble, LocalServer server) {
         Matcher setting = SETTING.matcher(line);
         if (!setting.matches()) {
-            return line;
+            return FORMER_WORDS.matcher(line).matches() ? WORDS : line;
         }
         return switch (String.valueOf(setting.group(1))) {
             case "clientPort" -> "clientPort=" + server.clientPort();
@@ -204,6 +211,7 @@ record EnsembleFiles(Path directory) {
         };
     }
 
+    /// Also removes the plain client address, which earlier releases wrote.
     private static String member(String line, int id, LocalEnsemble ensemble) {
         String value = line.substring(line.indexOf('=') + 1).strip();
         Matcher parts = MEMBER.matcher(value);
@@ -212,7 +220,7 @@ record EnsembleFiles(Path directory) {
         }
         LocalServer server = ensemble.servers().get(id - 1);
         return "server." + id + "=" + parts.group(1) + ":" + server.quorumPort() + ":" + server.electionPort()
-                + parts.group(4).replaceFirst(";[^;]*", ";" + server.address());
+                + parts.group(4).replaceFirst(";[^;]*", ";").replaceFirst(";$", "");
     }
 
     /// Properties files need escapes for backslashes and non-ASCII characters.

@@ -68,14 +68,15 @@ record LocalEnsemble(Path directory, List<LocalServer> servers) {
         return servers.stream().map(LocalServer::address).collect(Collectors.joining(","));
     }
 
-    /// The `server.N` lines for every zoo.cfg; none for a single server.
+    /// The `server.N` lines for every zoo.cfg; none for a single server. With a client port in them, Curator 5.5
+    /// and older would lose their chroot.
     List<String> memberLines() {
         if (servers.size() == 1) {
             return List.of();
         }
         return servers.stream()
                 .map(server -> "server." + server.id() + "=" + LocalServer.HOST + ":" + server.quorumPort() + ":"
-                        + server.electionPort() + ";" + server.address())
+                        + server.electionPort())
                 .toList();
     }
 }

@@ -42,6 +42,14 @@ final class FakeContainer {
         return this;
     }
 
+    /// The anonymous volumes whose age tells whether the container replaces one of Confluent's image.
+    FakeContainer confluentVolumes(String birthTimes) throws IOException {
+        for (String directory : List.of("/var/lib/zookeeper", "/bitnami", ConfluentVolumes.SECRETS)) {
+            mount("/var/lib/docker/volumes/" + "5e".repeat(32) + "/_data", directory);
+        }
+        return set(ConfluentVolumes.BIRTH_TIMES + "=" + birthTimes.replace(' ', '\n'));
+    }
+
     FakeContainer volumes(String... directories) throws IOException {
         for (String directory : directories) {
             mount("/var/lib/docker/volumes/named/_data", directory);

@@ -136,6 +136,30 @@ final class StartGuardsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"1000 9000, /none", "1000 9000, /var/lib/zookeeper", "0 0, /none", "9000 9000, /etc/zookeeper/secrets"})
+    void serverDoesNotStartEmptyWhereConfluentsVolumesMayHaveHadData(String birthTimes, String volume)
+            throws Exception {
+        container.confluentVolumes(birthTimes).volumes(volume);
+
+        assertThat(container.refusal("confluent")).contains("anonymous volumes", "QUORATE_START_EMPTY=true");
+        assertThat(container.set("QUORATE_START_EMPTY=true").start("confluent")).containsKey("dataDir");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "9000 9001, /none, A=b",
+        "9000 9000, /var/lib/zookeeper, A=b",
+        "1000 9000, /var/lib/zookeeper/data, A=b",
+        "9000 9000, /etc/zookeeper/secrets, KUBERNETES_SERVICE_HOST=10.0.0.1"
+    })
+    void firstStartWithConfluentsVariablesNeedsNoConfirmation(String birthTimes, String volume, String variable)
+            throws Exception {
+        container.confluentVolumes(birthTimes).volumes(volume).set(variable).start("confluent");
+
+        assertThat(container.messages()).doesNotContain("Warning");
+    }
+
+    @ParameterizedTest
     @CsvSource({"/opt/zookeeper-3.4.13/data, ''", "/zookeeper, /data", "/tmp, /zookeeper", "/mnt, /a/b/c/d"})
     void dataAreFoundOnAnyVolume(String volume, String below) throws Exception {
         container.volumes(volume).data(volume + below, "log.1");

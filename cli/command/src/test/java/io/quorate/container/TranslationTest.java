@@ -176,8 +176,8 @@ final class TranslationTest {
         assertThat(container.startAs(5, "bitnami").warnings()).isEmpty();
         assertThat(container.start("bitnami"))
                 .containsAllEntriesOf(Map.of(
-                        "server.5", "b:2888:3888;2182",
-                        "server.9", "d:2888:3888:observer;2182",
+                        "server.5", "b:2888:3888",
+                        "server.9", "d:2888:3888:observer",
                         "quorumListenOnAllIPs", "true",
                         "metricsProvider.httpPort", "7000",
                         "jute.maxbuffer", "2000000",
@@ -192,7 +192,30 @@ final class TranslationTest {
     void bitnamiServersWithoutIdsAreNumberedAndASingleOneIsStandalone() throws Exception {
         assertThat(container.set("ZOO_SERVERS=a:2888:3888").start("bitnami")).doesNotContainKey("server.1");
         assertThat(container.set("ZOO_SERVERS=a:2888:3888,[::1]:2888:3888").start("bitnami"))
+                .containsEntry("server.2", "[::1]:2888:3888")
+                .containsEntry("clientPort", "2181");
+        assertThat(container.set("ZOO_RECONFIG_ENABLED=yes").start("bitnami"))
                 .containsEntry("server.2", "[::1]:2888:3888;2181");
+    }
+
+    @Test
+    void anyCharacterOfAPasswordReachesTheServer() throws Exception {
+        String password = "${user.home}${none} a,\"\u00e4\\u#\nb\\";
+        container.set(
+                "ZOO_ENABLE_AUTH=yes",
+                "ZOO_SERVER_USERS=a@b/c",
+                "ZOO_SERVER_PASSWORDS=" + password,
+                "ZOO_CLIENT_USER=a@b/c",
+                "ZOO_CLIENT_PASSWORD=" + password,
+                "ZOO_TLS_CLIENT_ENABLE=yes",
+                "ZOO_TLS_CLIENT_KEYSTORE_PASSWORD=" + password,
+                "ZOO_TLS_CLIENT_TRUSTSTORE_PASSWORD=doubled\\\\for the other images");
+
+        assertThat(container.start("bitnami"))
+                .containsEntry("ssl.keyStore.password", password)
+                .containsEntry("ssl.trustStore.password", "doubled\\for the other images");
+        assertThat(jaas("Server")).isEqualTo(Map.of("user_a@b/c", password));
+        assertThat(jaas("Client")).isEqualTo(Map.of("username", "a@b/c", "password", password));
     }
 
     @Test
@@ -220,6 +243,8 @@ final class TranslationTest {
     }
 
     private Map<String, ?> jaas(String section) throws Exception {
+        // The server's reader of JAAS files defines it.
+        System.setProperty("quorate.dollar", "$");
         URI file = container.file(BitnamiLogins.FILE).toUri();
         return Configuration.getInstance("JavaLoginConfig", new URIParameter(file))
                 .getAppConfigurationEntry(section)[0]

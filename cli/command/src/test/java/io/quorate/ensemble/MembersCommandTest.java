@@ -2,10 +2,13 @@ package io.quorate.ensemble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.client.ServerAddress;
 import io.quorate.command.CommandRun;
 import io.quorate.command.ThreeServers;
 import io.quorate.harness.Eventually;
 import io.quorate.launch.StatusCommand;
+import io.quorate.probe.Probe;
+import io.quorate.probe.ServerEntry;
 import io.quorate.top.TopCommand;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -88,7 +91,7 @@ final class MembersCommandTest {
     }
 
     @Test
-    void aLineWithoutAClientPortGetsNone() throws Exception {
+    void anEnsembleWithoutClientAddressesPublishesNoneForANewMember() throws Exception {
         servers = new ThreeServers(directory, "reconfigEnabled=true\n" + SUPER_DIGEST)
                 .start()
                 .awaitInSync();
@@ -96,10 +99,13 @@ final class MembersCommandTest {
         int follower = leader % 3 + 1;
         String _ = change("remove", follower, "--unchecked").succeeded();
 
-        String line = servers.specification(follower).replaceFirst(";.*", "");
+        String line = servers.specification(follower).replaceFirst(";.*", "") + ";" + servers.address(follower);
         String _ = change("add", follower, line, "--observer").succeeded();
 
         awaitListed("(?m)^" + follower + " +127.0.0.1 +\\w+ +no ");
+        assertThat(ServerEntry.in(Probe.PLAIN.ask(ServerAddress.parse(servers.address(leader)), "conf", 60_000)))
+                .hasSize(3)
+                .allMatch(entry -> entry.client().isEmpty());
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -50,9 +51,11 @@ final class InitCommandTest {
         assertThat(root().resolve("hosts/10.0.0.3/data/myid")).hasContent("3");
         assertThat(Files.readAllLines(zooCfg("zk2")))
                 .contains(
-                        "server.1=zk1.example.com:2888:3888;2181",
-                        "server.2=zk2:2888:3888;2181",
-                        "server.3=10.0.0.3:2888:3888;2181",
+                        "server.1=zk1.example.com:2888:3888",
+                        "server.2=zk2:2888:3888",
+                        "server.3=10.0.0.3:2888:3888",
+                        "clientPort=2181",
+                        "quorum.auth.secretPath=/etc/quorate/quorum.secret",
                         "dataDir=/var/lib/quorate",
                         "reconfigDirectory=/var/lib/quorate",
                         "autopurge.purgeInterval=1",
@@ -92,14 +95,15 @@ final class InitCommandTest {
         init("--port-offset 10 --data-dir /srv/{host}/ zk1 zk2 zk3").succeeded();
         LocalFiles.deleteAll(root().resolve("hosts/zk1"));
 
-        assertThat(init("--add-host zk4").succeeded()).contains("quorate members add 4 zk4");
+        assertThat(init("--add-host zk4").succeeded())
+                .contains("quorate members add 4 zk4")
+                .doesNotContain("Warning");
+        assertThat(zooCfg("zk4").resolveSibling("quorum.secret"))
+                .hasSameBinaryContentAs(zooCfg("zk2").resolveSibling("quorum.secret"));
         assertThat(Files.readAllLines(zooCfg("zk4")))
                 .contains("dataDir=/srv/zk4")
                 .filteredOn(line -> line.startsWith("server."))
-                .containsExactly(
-                        "server.2=zk2:2898:3898;2191",
-                        "server.3=zk3:2898:3898;2191",
-                        "server.4=zk4:2898:3898:observer;2191");
+                .containsExactly("server.2=zk2:2898:3898", "server.3=zk3:2898:3898", "server.4=zk4:2898:3898:observer");
         assertThat(init("--add-host ZK4").refused()).contains("zk4 is server 4 already");
         assertThat(init("--add-host 127.0.0.5").refused()).contains("Other machines cannot reach 127.0.0.5");
         assertThat(init("--renew").refused()).contains("without --secure");
@@ -107,14 +111,22 @@ final class InitCommandTest {
     }
 
     @Test
-    void clientPortsCanStayOutOfTheMembersForOldCurator() throws Exception {
-        assertThat(initIn(temporary.resolve("listed"), "a b c").succeeded())
-                .contains("chroot", "--unlisted-client-ports");
-        assertThat(init("--unlisted-client-ports a b c").succeeded()).doesNotContain("chroot");
+    void aNewHostOfAnEnsembleWithoutASecretFitsInAndTheStepsAreNamed() throws Exception {
+        init("a b c").succeeded();
+        Path settings = root().resolve("ensemble.properties");
+        Files.writeString(settings, Files.readString(settings).replace("ClientPorts=true", "ClientPorts=false"));
+        Files.delete(root().resolve("operator/quorum.secret"));
+        assertThat(init("--add-host d").refused()).contains("operator/quorum.secret is missing");
+        for (String host : List.of("a", "b", "c")) {
+            Files.delete(zooCfg(host).resolveSibling("quorum.secret"));
+        }
 
-        assertThat(init("--add-host d").succeeded()).contains("quorate members add 4 d");
-        assertThat(Files.readAllLines(zooCfg("d")))
-                .contains("clientPort=2181", "server.1=a:2888:3888", "server.4=d:2888:3888:observer");
+        assertThat(init("--add-host d").succeeded()).contains("can read all data", "chroot", "docs/three-hosts.md");
+
+        assertThat(zooCfg("d"))
+                .content()
+                .contains("server.4=d:2888:3888:observer;2181")
+                .doesNotContain("quorum.auth");
     }
 
     @Test

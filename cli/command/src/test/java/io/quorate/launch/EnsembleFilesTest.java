@@ -38,9 +38,9 @@ final class EnsembleFilesTest {
                 .contains(
                         "clientPort=2182",
                         "dataDir=" + second.resolve("data"),
-                        "server.1=127.0.0.1:2881:3881;127.0.0.1:2181",
-                        "server.2=127.0.0.1:2882:3882;127.0.0.1:2182",
-                        "server.3=127.0.0.1:2883:3883;127.0.0.1:2183");
+                        "server.1=127.0.0.1:2881:3881",
+                        "server.2=127.0.0.1:2882:3882",
+                        "server.3=127.0.0.1:2883:3883");
     }
 
     @Test
@@ -73,6 +73,22 @@ final class EnsembleFilesTest {
     }
 
     @Test
+    void filesOfAnEarlierReleaseLoseTheirClientAddressesAndTheWordsThatShowSessions() throws IOException {
+        up(Optional.of(3), Optional.empty());
+        Path config = temporary.resolve("data/server-1/zoo.cfg");
+        String current = Files.readString(config);
+        assertThat(current).doesNotContainPattern("cons,|dump|wchc");
+        Files.writeString(
+                config,
+                current.replaceAll(":388(\\d)", "$0;127.0.0.1:218$1")
+                        .replace("sess,conn,hour", "conn,hour,cons,dump,wchc"));
+
+        up(Optional.empty(), Optional.empty());
+
+        assertThat(config).hasContent(current);
+    }
+
+    @Test
     void anEnsembleMovesToOtherPortsAndKeepsTheRest() throws IOException {
         up(Optional.of(3), Optional.empty());
         Path config = temporary.resolve("data/server-1/zoo.cfg");
@@ -81,10 +97,7 @@ final class EnsembleFilesTest {
         up(Optional.empty(), Optional.of(5000));
 
         assertThat(Files.readAllLines(config))
-                .contains(
-                        "clientPort=5000",
-                        "server.1=127.0.0.1:5700:6700;127.0.0.1:5000",
-                        "server.3=127.0.0.1:5702:6702:observer;127.0.0.1:5002");
+                .contains("clientPort=5000", "server.1=127.0.0.1:5700:6700", "server.3=127.0.0.1:5702:6702:observer");
     }
 
     @Test

@@ -56,7 +56,7 @@ final class PeerWords {
 
     List<ServerStats.Peer> others() {
         long self = stats.configured().serverId();
-        return stats.peers().stream().filter(peer -> peer.id() != self).toList();
+        return stats.reachablePeers().stream().filter(peer -> peer.id() != self).toList();
     }
 
     /// Blocks until the server has replied or timed out; empty if its client port is unknown.

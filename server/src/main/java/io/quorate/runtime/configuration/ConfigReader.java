@@ -71,7 +71,7 @@ public final class ConfigReader {
 
     /// Reads the SASL settings of the quorum and election ports, for tools. Returns null if SASL is off.
     public static ServerConfig.@Nullable PeerSasl peerSasl(Path file) throws InvalidConfigException {
-        return SaslSection.ofPeers(values(file));
+        return SharedSecretSection.orJaas(values(file));
     }
 
     private static ConfigValues values(Path file) throws InvalidConfigException {
@@ -147,7 +147,7 @@ public final class ConfigReader {
                 TlsSection.ofClients(values, secure),
                 values.readIfValid(noPeers, () -> TlsSection.ofPeers(values)),
                 SaslSection.ofClients(values),
-                values.readIfValid(noPeers, () -> SaslSection.ofPeers(values)),
+                values.readIfValid(noPeers, () -> SharedSecretSection.orJaas(values)),
                 directories,
                 storage,
                 auth,

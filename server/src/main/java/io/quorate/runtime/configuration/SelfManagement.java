@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// @param stopKeepsQuorum whether a stop waits until the ensemble can spare this server
 /// @param permanent the voters that stay members while they are down; empty if all do
 /// @param temporary this server's line in `zoo.cfg`, if it adds itself to the ensemble
-/// @param advertisedHost the host that this server puts into its client addresses in the ensemble's configuration
+/// @param advertisedHost the host that this server puts into its client addresses in the ensemble's
+/// configuration, or `none`
 public record SelfManagement(
         boolean stopKeepsQuorum,
         Set<ServerId> permanent,
@@ -28,6 +29,7 @@ public record SelfManagement(
     private static final String PERMANENT = "permanentServers";
     private static final String JOIN_AS = "joinAs";
     private static final String ADVERTISED = "advertisedClientHost";
+    private static final String NO_HOST = "none";
     private static final int MIN_PERMANENT = 2;
 
     public SelfManagement {
@@ -53,7 +55,12 @@ public record SelfManagement(
 
     /// This server's line as clients should read it.
     public Member advertised(Member own) {
-        return advertisedHost == null ? own : withClientHost(own, advertisedHost);
+        return advertisedHost == null || removesClientAddresses() ? own : withClientHost(own, advertisedHost);
+    }
+
+    /// Whether this server removes the client addresses from the lines of all members.
+    public boolean removesClientAddresses() {
+        return NO_HOST.equals(advertisedHost);
     }
 
     /// This server's line with the client addresses to listen on. An advertised host need not be a local address.
@@ -101,13 +108,12 @@ public record SelfManagement(
             throw new InvalidConfigException(key + " needs reconfigEnabled=true and a reconfigDirectory");
         }
         Member own = temporary(self == null ? null : listed.member(self), permanent, values.value(JOIN_AS));
-        if (own != null && !own.hasClientAddress()) {
-            throw new InvalidConfigException("server." + self + " is not in " + PERMANENT
-                    + ", so its line needs a client port to join with, such as ;2181 at its end");
-        }
         String host = values.value(ADVERTISED);
         if (host != null && !host.matches("[\\w.-]+")) {
             throw InvalidConfigException.badValue(ADVERTISED, host);
+        }
+        if (NO_HOST.equals(host) && values.value("clientPort") == null && values.value("secureClientPort") == null) {
+            throw new InvalidConfigException(ADVERTISED + "=" + NO_HOST + " needs clientPort or secureClientPort");
         }
         return new SelfManagement(stopKeepsQuorum, permanent, own, host);
     }

@@ -6,11 +6,15 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Status;
 import io.quorate.runtime.configuration.SelfManagement;
+import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.Member;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,17 +52,31 @@ final class TemporaryVoters {
         Member temporary = settings.temporary();
         boolean joins = temporary != null && (current == null || (temporary.votes() && !current.votes()));
         Member own = joins ? temporary : current;
-        if (own == null
-                || now.config().groups() != null
-                || settings.advertised(own).equals(current)) {
+        if (own == null || now.config().groups() != null) {
             return;
         }
-        String line = "server." + self + "=" + settings.advertised(own).specification();
+        SortedMap<ServerId, Member> members = new TreeMap<>(now.config().members());
+        members.put(self, settings.advertised(own));
+        if (settings.removesClientAddresses()) {
+            // All at once: Curator would keep the last remaining address as its whole connect string.
+            members.replaceAll((id, member) -> new Member(id, member.addresses(), member.role(), null));
+        }
+        if (members.equals(now.config().members())) {
+            return;
+        }
+        // A single new line must have a client port, but the lines of a whole list need none.
+        Member next = Objects.requireNonNull(members.get(self));
+        long version = now.config().version();
         mayStillJoin = joins && own.votes();
-        server.send(new Request.Reconfig(line, null, null, now.config().version()));
+        server.send(
+                next.hasClientAddress()
+                        ? new Request.Reconfig("server." + self + "=" + next.specification(), null, null, version)
+                        : new Request.Reconfig(null, null, new EnsembleConfig(members, 0).lines(), version));
         mayStillJoin = false;
         if (joins) {
             LOG.info("Joined the ensemble as {}", own.votes() ? "a voter" : "an observer");
+        } else if (settings.removesClientAddresses()) {
+            LOG.info("Removed the client addresses from the members' lines");
         } else {
             LOG.info("Published the host {} for clients", settings.advertisedHost());
         }

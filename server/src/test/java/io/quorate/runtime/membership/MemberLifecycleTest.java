@@ -153,6 +153,27 @@ final class MemberLifecycleTest {
         awaitAdvertised(4, 5);
     }
 
+    @Test
+    void clientAddressesAreRemovedTogetherAndAServerWithoutOneJoins() throws Exception {
+        start(3, "", 1, 2);
+        start(3, "advertisedClientHost=none\n" + clientPort(3), 3);
+        Eventually.passes("no member has a client address", () -> {
+            for (Server server : running.values()) {
+                assertThat(server.status().config().text()).doesNotContain(";");
+            }
+        });
+
+        start(3, lines.get(3).replaceFirst(";.*", "") + clientPort(4), 4);
+
+        awaitVoters(1, 2, 3, 4);
+        assertThat(Objects.requireNonNull(running.get(1)).status().config().text())
+                .doesNotContain(";");
+    }
+
+    private String clientPort(int id) {
+        return lines.get(id - 1).replaceFirst(".*:", "clientPort=");
+    }
+
     private void awaitAdvertised(int voters, int members) {
         Eventually.passes("all members are advertised", () -> {
             for (Server server : running.values()) {
@@ -184,6 +205,6 @@ final class MemberLifecycleTest {
         assertThatThrownBy(() -> config(1, 3, "reconfigDirectory=")).hasMessageContaining("a reconfigDirectory");
         assertThatThrownBy(() -> config(1, 3, "joinAs=voter")).hasMessageContaining("joinAs");
         assertThatThrownBy(() -> config(1, 3, "advertisedClientHost=h:1")).hasMessageContaining("without a port");
-        assertThatThrownBy(() -> config(4, 3, "server.4=h:1:2")).hasMessageContaining("needs a client port");
+        assertThatThrownBy(() -> config(1, 3, "advertisedClientHost=none")).hasMessageContaining("needs clientPort");
     }
 }

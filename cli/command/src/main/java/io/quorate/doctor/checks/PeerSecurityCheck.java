@@ -73,8 +73,9 @@ public record PeerSecurityCheck(ConfiguredServer configured, ServerConfig config
     }
 
     private static boolean isSecured(ConfiguredServer configured) {
-        return Stream.of("sslQuorum", "portUnification", "quorum.auth.enableSasl")
-                .anyMatch(key -> configured.sets(key, "true"));
+        return !configured.setting("quorum.auth.secretPath", "").isEmpty()
+                || Stream.of("sslQuorum", "portUnification", "quorum.auth.enableSasl")
+                        .anyMatch(key -> configured.sets(key, "true"));
     }
 
     private void run(boolean connects) throws InterruptedException {

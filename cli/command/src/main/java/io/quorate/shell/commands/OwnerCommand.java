@@ -99,6 +99,10 @@ final class OwnerCommand {
         return one.isEmpty() ? all : one;
     }
 
+    private static boolean hasOwnHost(ServerEntry member, List<ServerEntry> all) {
+        return all.stream().filter(other -> other.host().equals(member.host())).count() == 1;
+    }
+
     /// Returns the servers of the ensemble's configuration and of the connect string.
     static Set<ServerAddress> servers(ShellSession shell) throws InterruptedException {
         Set<ServerAddress> servers = new LinkedHashSet<>();
@@ -107,8 +111,16 @@ final class OwnerCommand {
             String config = DataText.text(
                     shell.await(client.getData(EnsembleCommands.CONFIG, false)).data());
             boolean secure = shell.probe().requiresTls();
-            for (ServerEntry entry : ServerEntry.in(config)) {
+            List<ServerEntry> entries = ServerEntry.in(config);
+            for (ServerEntry entry : entries) {
                 String address = secure ? entry.secureClientAddress() : entry.clientAddress();
+                if (entry.client().isEmpty() && hasOwnHost(entry, entries)) {
+                    // Many configurations name no client ports, and have the same one on all machines.
+                    address = String.valueOf(ConnectString.parse(shell.servers())
+                            .servers()
+                            .getFirst()
+                            .port());
+                }
                 // An address without a host stands for the host of its server.
                 String named = address.replaceFirst(
                         "^(0\\.0\\.0\\.0:)?(?=\\d+$)", Matcher.quoteReplacement(entry.host() + ":"));

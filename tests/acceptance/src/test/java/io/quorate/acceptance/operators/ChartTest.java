@@ -19,7 +19,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.security.auth.login.Configuration;
 import org.junit.jupiter.api.Test;
@@ -129,21 +131,22 @@ final class ChartTest {
         Path folder = Path.of("../../dist/packaging/kubernetes");
         List<JsonNode> rendered = render("quorate", "image.tag=latest");
         String remedy = "change the chart, and run dist/packaging/helm/write-manifests";
-        for (String name : List.of("servers.yaml", "services.yaml")) {
+        for (String name : List.of("servers.yaml", "services.yaml", "quorum-secret.yaml", "network-policy.yaml")) {
             assertThat(rendered).as(remedy).containsAll(documents(Files.readString(folder.resolve(name))));
         }
         assertThat(Files.readString(folder.resolve("zoo.cfg"))).as(remedy).endsWith(zooCfg(rendered));
     }
 
     @Test
-    void newServersAreNoQuorumAndJoinInTheirRolesWithFullNames(@TempDir Path data) throws Exception {
+    void newServersAreNoQuorumAndJoinInTheirRolesWithoutClientAddresses(@TempDir Path data) throws Exception {
         List<JsonNode> documents = render("a", "replicaCount=7,observers.replicaCount=1");
         List<ServerId> added =
                 Stream.of(4, 5, 6, 7, 101).map(id -> new ServerId(id)).toList();
         for (ServerId id : added) {
             ServerConfig config = config(documents, (int) id.value(), data);
             assertThat(config.membership().ensemble().isQuorum(added)).isFalse();
-            assertThat(config.selfManagement().advertisedHost()).isEqualTo("full");
+            assertThat(config.membership().ensemble().text()).doesNotContain(";");
+            assertThat(config.clients().port()).isEqualTo(2181);
             assertThat(Objects.requireNonNull(config.selfManagement().temporary())
                             .votes())
                     .isEqualTo(id.value() <= 7);
@@ -265,18 +268,94 @@ final class ChartTest {
     @Test
     void passwordsWithSpecialCharactersReachTheLoginConfiguration(@TempDir Path directory) throws Exception {
         Path file = directory.resolve("jaas.conf");
+        String password = "${user.home}${none} a,\"&\\\nb";
         Command.of(
                         "env",
                         "JAAS_FILE=" + file,
                         "JAAS_Server_USER=a, b@c",
                         "JAAS_Server_PASSWORD=\"\\$x&;*\n",
+                        "JAAS_QuorumServer_USER=peer",
+                        "JAAS_QuorumServer_PASSWORD=" + password,
+                        "JAAS_QuorumLearner_USER=peer",
+                        "JAAS_QuorumLearner_PASSWORD=" + password + "\r\n",
                         "bash",
                         CHART + "/files/jaas.sh")
                 .run()
                 .succeeded();
+        // The server's reader of JAAS files defines it.
+        System.setProperty("quorate.dollar", "$");
         Configuration logins = Configuration.getInstance("JavaLoginConfig", new URIParameter(file.toUri()));
         assertThat(logins.getAppConfigurationEntry("Server")[0].getOptions())
                 .isEqualTo(Map.of("user_a", "\"\\$x&", "user_b@c", "*"));
+        assertThat(logins.getAppConfigurationEntry("QuorumServer")[0].getOptions())
+                .isEqualTo(Map.of("user_peer", password));
+        assertThat(logins.getAppConfigurationEntry("QuorumLearner")[0].getOptions())
+                .isEqualTo(Map.of("username", "peer", "password", password));
+        // In a pod's command, Kubernetes would turn these into one.
+        assertThat(Path.of(CHART, "files/jaas.sh")).content().doesNotContain("$$");
+    }
+
+    /// Tools such as Argo CD render the chart without a view of the cluster, again and again.
+    @Test
+    void serversAndBackupsShareASecretThatNoRenderingChanges(@TempDir Path data) throws Exception {
+        String text = helm("a", "backup.claim=b").succeeded();
+        List<JsonNode> documents = documents(text);
+
+        assertThat(helm("a", "backup.claim=b").succeeded()).isEqualTo(text);
+        assertThat(Objects.requireNonNull(config(documents, 1, data).peerSasl()).required())
+                .isTrue();
+        for (String kind : List.of("StatefulSet", "CronJob")) {
+            assertThat(only(documents, kind).findValuesAsText("secretName"))
+                    .containsExactly(
+                            only(documents, "Secret").at("/metadata/name").asText());
+            assertThat(only(documents, kind).findValuesAsText("mountPath")).contains("/quorum");
+        }
+        assertThat(zooCfg(render("a", "tls.quorumSecret=q"))).doesNotContain("secretPath");
+        assertThat(zooCfg(render("a", "tls.quorumSecret=q,tls.quorum.auth=none")))
+                .contains("secretPath");
+    }
+
+    @Test
+    void aNewVolumeRequiresTheLoginAndAnOlderOneWaitsForTheSteps(@TempDir Path fresh, @TempDir Path older)
+            throws IOException {
+        String script = only(render("a", "replicas=3"), "StatefulSet")
+                .at("/spec/template/spec/containers/0/command/2")
+                .asText()
+                .replace("$(hostname -f)", "full")
+                .replaceFirst("exec /opt.*", "echo \\$SERVER_JVMFLAGS");
+        BiFunction<Path, String, String> start = (volume, mode) -> Command.of("bash", "-c", script)
+                .in(volume)
+                .with("SECRET_MODE", mode)
+                .run()
+                .succeeded();
+
+        assertThat(start.apply(fresh, "")).contains("secretMode=require");
+        Files.createDirectory(fresh.resolve("version-2"));
+        assertThat(start.apply(fresh, "")).contains("secretMode=require");
+
+        Files.createDirectory(older.resolve("version-2"));
+        assertThat(start.apply(older, "")).contains("secretMode=accept");
+        assertThat(start.apply(older, "send")).contains("secretMode=send");
+        assertThat(start.apply(older, "require")).contains("secretMode=require");
+        assertThat(start.apply(older, "")).contains("secretMode=require");
+    }
+
+    @Test
+    void theDefaultPolicyClosesExactlyThePortsBetweenServers() throws IOException {
+        List<JsonNode> open = new ArrayList<>();
+        for (JsonNode rule : only(render("a", "replicas=3"), "NetworkPolicy").at("/spec/ingress")) {
+            if (!rule.has("from")) {
+                rule.get("ports").forEach(open::add);
+            }
+        }
+        assertThat(IntStream.rangeClosed(1, 65535)
+                        .filter(port -> open.stream()
+                                .noneMatch(range -> range.path("port").asInt() <= port
+                                        && port
+                                                <= range.path("endPort")
+                                                        .asInt(range.path("port")
+                                                                .asInt()))))
+                .containsExactly(2888, 3888);
     }
 
     @Test

@@ -45,7 +45,10 @@ final class KubernetesTest {
     void read() throws IOException {
         kustomization = Manifests.YAML.readTree(Files.readString(FOLDER.resolve("kustomization.yaml")));
         for (JsonNode resource : kustomization.get("resources")) {
-            all.addAll(Manifests.parse(Files.readString(FOLDER.resolve(resource.asText()))));
+            // ChartTest examines the policy, for which these tests have no model.
+            if (!resource.asText().equals("network-policy.yaml")) {
+                all.addAll(Manifests.parse(Files.readString(FOLDER.resolve(resource.asText()))));
+            }
         }
     }
 

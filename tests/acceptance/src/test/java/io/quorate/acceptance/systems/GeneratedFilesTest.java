@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The files of `quorate init`, with the clients that real systems bring.
 @Tag("long")
@@ -71,10 +71,9 @@ final class GeneratedFilesTest extends OnTestbed {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', lost", "--unlisted-client-ports, kept", "--secure, kept", "--secure --unlisted-client-ports, kept"
-    })
-    void initWarnsIfOldCuratorLosesItsChroot(String options, String chroot) throws Exception {
-        String output = init(options.isEmpty() ? List.of() : List.of(options.split(" ", -1)));
+    @ValueSource(strings = {"", "--secure", "--secure --unlisted-client-ports"})
+    void oldCuratorKeepsItsChroot(String options) throws Exception {
+        String _ = init(options.isEmpty() ? List.of() : List.of(options.split(" ", -1)));
         List<String> arguments = new ArrayList<>();
         if (secure) {
             Files.readAllLines(generated("clients/app/client.properties")).stream()
@@ -89,8 +88,7 @@ final class GeneratedFilesTest extends OnTestbed {
                         .run()
                         .succeeded()
                         .lines())
-                .containsExactly("chroot " + chroot, "untracked kept", "namespace kept");
-        assertThat(output.contains("chroot")).isEqualTo(chroot.equals("lost"));
+                .containsExactly("chroot kept", "untracked kept", "namespace kept");
     }
 
     /// Also starts the servers, and creates `/app`.

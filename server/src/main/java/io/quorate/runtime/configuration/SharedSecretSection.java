@@ -20,8 +20,9 @@ final class SharedSecretSection {
     /// Without a secret, ZooKeeper's keys apply. Returns null if servers do not authenticate each other with SASL.
     static @Nullable PeerSasl orJaas(ConfigValues values) throws InvalidConfigException {
         Path file = values.path(PATH);
+        String mode = values.text(MODE);
         if (file == null) {
-            if (values.value(MODE) != null) {
+            if (!mode.equals("require")) {
                 throw new InvalidConfigException(MODE + " is set but " + PATH + " is not set");
             }
             return SaslSection.ofPeers(values);
@@ -31,7 +32,6 @@ final class SharedSecretSection {
                 throw new InvalidConfigException(PATH + " and " + key + "=true exclude each other: remove one of them");
             }
         }
-        String mode = values.text(MODE);
         if (!MODES.contains(mode)) {
             throw InvalidConfigException.badValue(MODE, mode);
         }

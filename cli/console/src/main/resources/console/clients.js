@@ -31,12 +31,16 @@ const draft = { client: '', action: 'dry_run', rate: '100', minutes: '' };
 let last = null;
 
 const rate = (value) => number(value, { maximumFractionDigits: value < 10 ? 1 : 0 });
+const isHidden = (client) => client.endsWith(':(hidden)');
 const isAddress = (client) => /^ip:|^[\da-f.:[\]]+$/i.test(client) && /[.:]/.test(client);
+
+export const hiddenLogins = (names) => (names.some(isHidden) ? html`
+  <p class="hint">${t('A server shows login names only in its own console, and only to an operator. To enter its token, open Sign in there.')}</p>` : '');
 
 async function change(parameters, draw) {
   last = null;
   const reply = await request('POST', 'clients', parameters);
-  const isKnown = reply.seen_here || load.value.clients.some((one) => one.client === reply.client);
+  const isKnown = reply.seen_here || load.value.clients.some((one) => one.client === reply.client || isHidden(one.client));
   last = { client: reply.client, isUnknown: !isKnown && parameters.action !== 'undo' };
   await load.refresh();
   draw();
@@ -73,7 +77,7 @@ function rows() {
   return [...listed, ...[...refused].map((client) => ({ ...IDLE, client }))];
 }
 
-const ruleButton = (client, draw) => (ensemble().changes && client !== OTHERS ? html`
+const ruleButton = (client, draw) => (ensemble().changes && client !== OTHERS && !isHidden(client) ? html`
   <button class="lead" aria-label=${t('New rule for {client}', { client })} @click=${() => choose(client, draw)}>${t('New rule')}</button>` : '');
 
 const sessionsLink = ({ client, sessions }) => (client === OTHERS || !sessions ? number(sessions) : html`
@@ -109,7 +113,7 @@ const ruleColumns = (draw) => [
   { title: t('so far'), cell: (rule) => t(ACTIONS[rule.action].counted, { count: number(rule.count) }) },
   ...(ensemble().changes ? [{
     title: '',
-    cell: ({ client, action }) => (action === 'close' ? '' : html`
+    cell: ({ client, action }) => (action === 'close' || isHidden(client) ? '' : html`
       <button class="lead" @click=${() => change({ action: 'undo', client, only: action }, draw)}>${t('Undo')}</button>`),
   }] : []),
 ];
@@ -139,6 +143,7 @@ const view = (draw) => html`
   <section class="load">
     <h2>${t('Load by client')}</h2>
     <p class="hint">${t('All servers together; rates are per second. CPU is an estimate, in percent of one core.')}</p>
+    ${hiddenLogins([...rows(), ...load.value.rules].map((one) => one.client))}
     ${rows().length
       ? table(clientColumns(draw), rows(), (one) => one.client, { label: t('Load by client') })
       : html`<p>${t('No clients are connected.')}</p>`}

@@ -8,8 +8,11 @@ export function explain(error) {
   if (error instanceof TypeError || ABORTED.has(error.name)) {
     return t('The server does not reply');
   }
-  if (error.message === 'Not authorized') {
-    return t('Not authorized. Sign in as a user who has all permissions on /.');
+  // The advice of the HTTP commands is for scripts.
+  if (error.values?.command && /^(Not auth|Auth info)/.test(error.message)) {
+    return error.message.includes('token is not enough')
+      ? t('Not authorized. Sign in as a user who has all permissions on /.')
+      : t("Not authorized. Open Sign in, and enter the token from the server's file admin.token. Or sign in as the super user, or as a user whom the ACL of / names with all permissions.");
   }
   if (error.failure === 'LEADER_NOT_CHANGED') {
     return t('Cannot change the leader: {reason}.', { reason: t(error.values.reason) });

@@ -3,6 +3,7 @@
 import { html } from './lib/lit-html.js';
 import { live } from './lib/directives/live.js';
 import { get, request } from './api.js';
+import { hiddenLogins } from './clients.js';
 import { clock, duration, number } from './format.js';
 import { source, refreshAll } from './live.js';
 import { link } from './names.js';
@@ -106,6 +107,7 @@ const results = (known, draw) => html`
     <span class="line">${known.found > known.sessions.length
       ? t('The first {shown} of {found} are shown. Search for others.', { shown: known.sessions.length, found: number(known.found) }) : ''}</span></p>
   ${gaps(known.servers)}
+  ${hiddenLogins(known.sessions.flatMap((session) => session.logins ?? []))}
   ${known.sessions.length
     ? html`<div class="sessions">${table(columns(draw), known.sessions, key, { label: t('Sessions') })}</div>`
     : html`<p>${known.total ? t('Nothing found.') : t('No clients are connected.')}</p>`}
@@ -124,6 +126,7 @@ const view = (draw) => html`
   </form>
   ${linked('client') || linked('session') ? html`
     <p>${t('Only')} <code>${linked('client') || linked('session')}</code> · <a href="#/Sessions">${t('Show all')}</a></p>` : ''}
-  ${list.value.hash === location.hash ? results(list.value, draw) : html`<p class="hint">${t('Loading …')}</p>`}`;
+  ${list.failure?.status === 403 ? ''
+    : list.value.hash === location.hash ? results(list.value, draw) : html`<p class="hint">${t('Loading …')}</p>`}`;
 
 export const sessions = { refresh: () => refreshAll(list), view };

@@ -1,4 +1,4 @@
-// Signing in and out. Znodes are read and changed as this user; everything else is the same for all.
+// Signing in and out. Znodes are read and changed as this user.
 
 import { html } from './lib/lit-html.js';
 import { checkUser, signedInAs, signIn } from './api.js';
@@ -69,5 +69,7 @@ export const signing = (draw, refresh) => html`
         </form>`}
       <p class=${signedInAs() ? 'hint' : 'wrong'} role="status">${outcome()}</p>
       <p class="hint">${t('For znodes with an ACL: the user and password of addauth digest, or of SASL if the server requires it.')}</p>
+      <p class="hint">${t('To see sessions and logins, and to operate the ensemble:')}
+        <a href="./?token=${location.hash}">${t('Enter the token')}</a></p>
     </div>
   </details>`;

@@ -1,12 +1,13 @@
 // Translations. The keys are the English texts; `{name}` stands for a value.
 
+import { ACCESS } from './words/access.js';
 import { CONDITIONS } from './words/conditions.js';
 import { CHINESE } from './words/console.js';
 import { ELECTIONS } from './words/elections.js';
 import { OVERVIEW } from './words/overview.js';
 import { CHINESE as ZNODES } from './znodes/words.js';
 
-const WORDS = { ...ZNODES, ...ELECTIONS, ...CONDITIONS, ...OVERVIEW, ...CHINESE };
+const WORDS = { ...ZNODES, ...ELECTIONS, ...CONDITIONS, ...OVERVIEW, ...ACCESS, ...CHINESE };
 const LANGUAGE = 'quorate-language';
 
 export const language = () => localStorage.getItem(LANGUAGE) || (navigator.language.startsWith('zh') ? 'zh' : 'en');

@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A session and its connection, as the word `conn` reports it for the consoles of other servers.
 ///
-/// A session's password follows from its id, so the reply has ids only if `cons` shows them anyway. Without the id, a
-/// server finds the session by `ephemeralZxid` in its own tree. A hash of the id could be reversed by trying ids.
+/// A session's password follows from its id, so the reply has ids and login names only if `cons` is whitelisted.
+/// Without the id, a server finds the session by `ephemeralZxid` in its own tree. A hash of the id could be reversed by
+/// trying ids.
 ///
 /// @param id `NONE` if it is withheld
 /// @param ephemeralZxid see {@link #ephemeralZxidOf}
@@ -47,17 +48,17 @@ public record ConnectedSession(
         return first == null ? 0 : first.stat().czxid();
     }
 
-    public static String reply(List<ConnectedSession> sessions, boolean withIds) {
+    public static String reply(List<ConnectedSession> sessions, boolean arePublic) {
         List<Fields> reported = sessions.stream()
                 .limit(MAX_REPORTED)
-                .map(one -> one.fields(withIds))
+                .map(one -> one.fields(arePublic))
                 .toList();
         return Json.line(new Fields().with("sessions", reported)) + "\n";
     }
 
-    private Fields fields(boolean withId) {
+    private Fields fields(boolean isPublic) {
         Fields fields = new Fields()
-                .with("id", withId ? id : SessionId.NONE)
+                .with("id", isPublic ? id : SessionId.NONE)
                 .with("ephemeral_zxid", Numbers.hex(ephemeralZxid))
                 .with("address", address)
                 .with("since", sinceMillis)
@@ -65,8 +66,14 @@ public record ConnectedSession(
                 .with("requests", requests);
         return details == null
                 ? fields
-                : fields.with("client", details.client())
-                        .with("logins", details.logins())
+                : fields.with("client", isPublic ? details.client() : Logins.hide(details.client()))
+                        .with(
+                                "logins",
+                                isPublic
+                                        ? details.logins()
+                                        : details.logins().stream()
+                                                .map(Logins::hide)
+                                                .toList())
                         .with("encrypted", details.encrypted())
                         .with("watches", details.watches());
     }

@@ -41,12 +41,28 @@ public record LoadReport(long serverId, List<Member> members, List<ClientLoad> c
     /// An address is empty if the `server.N` line has none.
     public record Member(long id, String host, String clientAddress, String secureClientAddress) {}
 
-    public static LoadReport of(ServerStats stats) {
-        Map<ClientRule, Long> rules = stats.clientRules();
+    /// @param withLogins false to hide their names; see {@link Logins}
+    public static LoadReport of(ServerStats stats, boolean withLogins) {
+        Map<ClientRule, Long> rules = new LinkedHashMap<>();
+        stats.clientRules()
+                .forEach((rule, count) -> rules.merge(withLogins ? rule : withoutLogin(rule), count, Long::sum));
+        List<ClientLoad> loads = withLogins ? stats.clientLoads() : Logins.hide(stats.clientLoads());
         List<Member> members = stats.peers().stream()
                 .map(peer -> new Member(peer.id(), peer.host(), peer.clientAddress(), peer.secureClientAddress()))
                 .toList();
-        return new LoadReport(stats.configured().serverId(), members, top(stats.clientLoads(), rules.keySet()), rules);
+        return new LoadReport(stats.configured().serverId(), members, top(loads, rules.keySet()), rules);
+    }
+
+    public static ClientRule withoutLogin(ClientRule rule) {
+        return new ClientRule(
+                rule.action(), Logins.hide(rule.client()), rule.perSecond(), rule.sinceMillis(), rule.untilMillis());
+    }
+
+    public boolean hidesLogins() {
+        return Stream.concat(
+                        clients.stream().map(ClientLoad::client),
+                        rules.keySet().stream().map(ClientRule::client))
+                .anyMatch(Logins::isHidden);
     }
 
     /// Sums up all clients but the most expensive, those that hold the most, and those with a rule.

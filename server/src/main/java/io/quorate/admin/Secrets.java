@@ -13,7 +13,7 @@ public final class Secrets {
 
     /// A setting is secret if its name contains one of these words.
     private static final List<String> SECRET_WORDS =
-            List.of("password", "passwd", "secret", "token", "credential", "superdigest");
+            List.of("password", "passwd", "secret", "token", "credential", "superdigest", "superuser");
 
     /// Matches up to the last `@`, since people write passwords into URLs without escaping them.
     private static final Pattern USER_AND_PASSWORD = Pattern.compile("^(.*?://)?.*@", Pattern.DOTALL);

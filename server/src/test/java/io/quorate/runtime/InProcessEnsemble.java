@@ -113,6 +113,10 @@ public final class InProcessEnsemble implements AutoCloseable {
             return client;
         }
 
+        public String token() throws IOException {
+            return Files.readString(home.resolve("admin.token")).strip();
+        }
+
         /// Returns the whole HTTP response.
         ///
         /// @param request the method and the path

@@ -47,8 +47,23 @@ record AdminAccess(
     }
 
     private AdminClient client(AdminPort port) {
-        return new AdminClient(
-                tokenFile == null ? port : port.withToken(tokenFile), configuration, sessions.credentials());
+        Path token = tokenFile != null || port.token() != null ? tokenFile : localToken(port);
+        return new AdminClient(token == null ? port : port.withToken(token), configuration, sessions.credentials());
+    }
+
+    /// The token file of the server on this machine that has this port; null if none is known.
+    private @Nullable Path localToken(AdminPort port) {
+        if (!Hosts.isThisMachine(port.address().host())) {
+            return null;
+        }
+        AdminClient anonymous = new AdminClient(port, configuration, null);
+        return localConfigs().stream()
+                .filter(one -> one.admin().enabled()
+                        && one.admin().port() == port.address().port())
+                .filter(one -> anonymous.belongsTo(one).orElse(true))
+                .map(AdminPort::tokenOf)
+                .findFirst()
+                .orElse(null);
     }
 
     /// Whether the configuration of this server is on this machine.
@@ -57,7 +72,8 @@ record AdminAccess(
     }
 
     private List<ServerConfig> localConfigs() {
-        return Stream.concat(Stream.ofNullable(config), LocalConfigs.running().stream())
+        return Stream.of(Stream.ofNullable(config), LocalConfigs.running().stream(), LocalConfigs.installed().stream())
+                .flatMap(configs -> configs)
                 .toList();
     }
 

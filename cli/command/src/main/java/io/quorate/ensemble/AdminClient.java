@@ -13,6 +13,7 @@ import io.quorate.load.ServerLoad;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.client.ShedStep;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.http.AdminToken;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -20,8 +21,6 @@ import java.net.Proxy;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -131,7 +130,7 @@ public record AdminClient(
     /// @param address of the server's client port; null to ask for it
     ServerLoad load(@Nullable ServerAddress address) {
         try {
-            Reply reply = send("GET", "client_load", null);
+            Reply reply = send("GET", "client_load", login());
             LoadReport report = LoadReport.parse(reply.body()).orElseThrow(() -> failure("client_load", reply));
             return ServerLoad.of(address == null ? clientAddress() : address, report);
         } catch (IOException e) {
@@ -176,19 +175,22 @@ public record AdminClient(
             throw tokenProblem();
         }
         if (reply.isForbidden()) {
-            throw new CommandException("Not allowed: " + action + " needs all permissions on the znode /. "
-                    + (credentials == null ? "Give" : "This user lacks them, or the password is wrong. Give")
-                    + " --auth USER:PASSWORD (or " + ClientConfiguration.AUTH_VARIABLE + ") of a user who has them, or"
-                    + " of the super user.");
+            String login = " --auth USER:PASSWORD (or " + ClientConfiguration.AUTH_VARIABLE + ") of the super user, or"
+                    + " of a user whom the ACL of / names with all permissions.";
+            // An earlier release says no more than "Not authorized", and accepts no token in place of a login.
+            boolean tokenHelps = reply.fields().getOrDefault("error", "").contains("Bearer TOKEN");
+            throw new CommandException("Not allowed: " + action + " needs "
+                    + (tokenHelps ? "the server's token or " : "") + "all permissions on the znode /. "
+                    + (credentials == null ? "" : "This user lacks them, or the password is wrong. ")
+                    + (tokenHelps ? tokenProblem().getMessage() + " Or give" : "Give") + login);
         }
     }
 
-    /// A request has one identity, so each is tried in turn.
+    /// A request has one identity, so each is tried in turn. ZooKeeper and earlier releases require one, and accept
+    /// `ip`.
     private Reply sendAuthorized(String command) {
         List<String> identities = new ArrayList<>();
-        if (credentials != null) {
-            identities.add(credentials.scheme() + " " + new String(credentials.secret(), StandardCharsets.UTF_8));
-        }
+        Optional.ofNullable(login()).ifPresent(identities::add);
         if (port.https()) {
             identities.add("x509");
         }
@@ -205,6 +207,16 @@ public record AdminClient(
         }
     }
 
+    /// The value of the header `Authorization`.
+    private @Nullable String login() {
+        if (credentials == null) {
+            return null;
+        }
+        String secret = new String(credentials.secret(), StandardCharsets.UTF_8);
+        boolean fitsHeader = secret.matches("\\p{Graph}*");
+        return credentials.scheme() + " " + (fitsHeader ? secret : URLEncoder.encode(secret, StandardCharsets.UTF_8));
+    }
+
     private CommandException unreachable(IOException e) {
         if (e instanceof SSLException) {
             return new CommandException("TLS with " + port + " fails: " + e.getMessage() + ". Give"
@@ -217,11 +229,24 @@ public record AdminClient(
     }
 
     private CommandException tokenProblem() {
+        if (port.token() == null) {
+            return new CommandException(port + " requires its token. Give --token-file FILE with a copy of admin.token"
+                    + " from its dataDir, or run this command on its host with --config ZOO_CFG.");
+        }
         return new CommandException(
-                port.token() == null
-                        ? port + " requires its token. Give --token-file FILE with a copy of the server's"
-                                + " admin.tokenPath; with hardened=true that is admin.token in its dataDir."
+                token().isEmpty()
+                        ? "Cannot read the token of " + port + " in " + port.token()
+                                + ". Run this command as the server's user, or give --token-file FILE."
                         : port + " rejects the token in " + port.token() + ". Each server has its own.");
+    }
+
+    /// Empty if it cannot be read. A login may be enough without it.
+    private Optional<String> token() {
+        try {
+            return port.token() == null ? Optional.empty() : Optional.of(AdminToken.read(port.token()));
+        } catch (IOException ignored) {
+            return Optional.empty();
+        }
     }
 
     private Reply send(String method, String command, @Nullable String identity) throws IOException {
@@ -258,21 +283,14 @@ public record AdminClient(
 
     /// The token goes into a cookie, as the identity needs the header `Authorization`.
     private void setHeaders(HttpURLConnection http, @Nullable String identity) {
-        Path file = port.token();
         try {
             if (identity != null) {
                 http.setRequestProperty("Authorization", identity);
             }
-            if (file != null) {
-                http.setRequestProperty(
-                        "Cookie", "quorate-token=" + Files.readString(file).strip());
-            }
-        } catch (IOException e) {
-            throw new CommandException("Cannot read the token of " + port + " in " + file + ". Run this command as"
-                    + " the server's user, or give --token-file FILE.");
+            token().ifPresent(secret -> http.setRequestProperty("Cookie", "quorate-token=" + secret));
         } catch (IllegalArgumentException e) {
             // Its message would show the secret.
-            throw new CommandException("The token and the credentials must be one line each.");
+            throw new CommandException("The token must be one line.");
         }
     }
 }

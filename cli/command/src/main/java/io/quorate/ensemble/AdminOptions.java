@@ -25,7 +25,7 @@ final class AdminOptions {
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "The token of that admin port, if it has one (default: its admin.tokenPath).")
+            description = "The token of that admin port (default: admin.token of a server on this machine).")
     private @Nullable Path tokenFile;
 
     /// @throws io.quorate.command.CommandException if an option is invalid

@@ -4,6 +4,7 @@ import io.quorate.client.ServerAddress;
 import io.quorate.command.CommandException;
 import io.quorate.installation.LocalConfigs;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.http.AdminToken;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// Where a server accepts HTTP commands.
 ///
 /// @param commandsPath without a slash at the end
-/// @param token the file with its token; null if it needs none, or if the file is unknown
+/// @param token the file with its token; null if it is unknown
 public record AdminPort(
         boolean https,
         ServerAddress address,
@@ -40,7 +41,11 @@ public record AdminPort(
                 tls != null && !tls.alsoPlain(),
                 LocalConfigs.address(admin.host(), admin.port()),
                 admin.commandsPath(),
-                admin.token());
+                tokenOf(config));
+    }
+
+    static Path tokenOf(ServerConfig config) {
+        return LocalConfigs.resolve(config, AdminToken.fileOf(config));
     }
 
     /// Reads `host`, `host:port` or a URL. Its path, if any, is that of the commands.

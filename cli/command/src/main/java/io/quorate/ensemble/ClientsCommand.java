@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Shows which clients load the ensemble, and where; limits, closes or refuses a client.",
             "Each server needs load in its 4lw.commands.whitelist, or an admin port that this machine reaches. A change"
-                    + " needs the super user, or else an admin port and all permissions on the znode /.",
+                    + " needs the super user, or else an admin port and its token.",
             "Exit code 0: done. 1: no server reports, or no change is confirmed. 2: invalid arguments."
         })
 public final class ClientsCommand extends Subcommand {
@@ -142,6 +142,7 @@ public final class ClientsCommand extends Subcommand {
                     .filter(ServerLoad::hasProblem)
                     .map(ClientsText::problem)
                     .forEach(this::warn);
+            ClientsText.hiddenLogins(load).ifPresent(this::warn);
         }
         return reported ? 0 : 1;
     }

@@ -1,6 +1,7 @@
 package io.quorate.ensemble;
 
 import io.quorate.admin.LoadReport;
+import io.quorate.admin.Logins;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.PrintableText;
 import io.quorate.command.Sentences;
@@ -16,6 +17,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -119,11 +121,25 @@ final class ClientsText {
         return PrintableText.of(name) + ": " + server.state().problem() + advice;
     }
 
+    /// Empty if all servers have shown the names of logins.
+    static Optional<String> hiddenLogins(EnsembleLoad load) {
+        String servers = load.servers().stream()
+                .filter(ServerLoad::hidesLogins)
+                .map(server -> "server " + server.id())
+                .collect(Collectors.joining(", "));
+        return servers.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "The names of logins are hidden by " + servers + ". To see them, log in as the super user,"
+                                + " or run this command on that server's host as the server's user.");
+    }
+
     static List<String> warnings(RuleChange change, EnsembleLoad load) {
         List<String> warnings = new ArrayList<>();
         if (change.action() != null
                 && load.reports().findAny().isPresent()
-                && load.serversOf(change.client()).isEmpty()) {
+                && load.serversOf(change.client()).isEmpty()
+                && load.serversOf(Logins.hide(change.client())).isEmpty()) {
             boolean complete = load.serversOf(ClientLoad.OTHERS).isEmpty();
             warnings.add(
                     change.client() + (complete ? " is not connected to " : " is not among the busiest clients of ")
@@ -138,11 +154,17 @@ final class ClientsText {
     }
 
     static String consequences(RuleChange change, EnsembleLoad load) {
-        String holdings = load.clients().stream()
-                .filter(client -> client.client().equals(change.client()))
-                .map(client -> " It has " + Sentences.count(client.sessions(), "session") + " with "
-                        + Sentences.count(client.ephemerals(), "ephemeral znode") + ".")
-                .collect(Collectors.joining());
+        // A count without the servers that hide the name would be too low.
+        String hidden = Logins.hide(change.client());
+        boolean isPartlyHidden =
+                Logins.isHidden(hidden) && !load.serversOf(hidden).isEmpty();
+        String holdings = isPartlyHidden
+                ? ""
+                : load.clients().stream()
+                        .filter(client -> client.client().equals(change.client()))
+                        .map(client -> " It has " + Sentences.count(client.sessions(), "session") + " with "
+                                + Sentences.count(client.ephemerals(), "ephemeral znode") + ".")
+                        .collect(Collectors.joining());
         return (change.action() == Action.CLOSE
                         ? "This closes the sessions of " + change.client()
                                 + " and releases its locks. It cannot be undone."

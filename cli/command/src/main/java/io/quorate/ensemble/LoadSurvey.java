@@ -36,7 +36,9 @@ record LoadSurvey(AdminAccess access) {
                             access.listed().getFirst(), access.configuration().usesTls()),
                     this::ask));
         }
-        return EnsembleLoad.complete(known, access.sessions().probe().requiresTls(), (address, tls) -> ask(address));
+        EnsembleLoad all =
+                EnsembleLoad.complete(known, access.sessions().probe().requiresTls(), (address, tls) -> ask(address));
+        return new EnsembleLoad(Concurrently.ask(all.servers(), this::withLogins));
     }
 
     /// The admin port needs no whitelist, and replies also if a client has taken all connections.
@@ -48,6 +50,33 @@ record LoadSurvey(AdminAccess access) {
             return triesHttp ? adminOf(List.of(server)).load(address) : server;
         } catch (CommandException ignored) {
             return server;
+        }
+    }
+
+    /// Asks again as an operator: with the token of a server on this machine, or else as the super user.
+    private ServerLoad withLogins(ServerLoad server) {
+        ServerAddress address = server.address();
+        if (address == null || !server.hidesLogins()) {
+            return server;
+        }
+        ServerLoad best = server;
+        try {
+            best = access.isLocal(address) ? adminOf(List.of(server)).load(address) : server;
+        } catch (CommandException ignored) {
+            // The super user needs no admin port.
+        }
+        try {
+            return best.hidesLogins()
+                    ? new SuperUserCalls(access.sessions())
+                            .load(address)
+                            .map(report -> ServerLoad.of(address, report))
+                            .orElse(best)
+                    : best;
+        } catch (CommandException ignored) {
+            return best;
+        } catch (InterruptedException ignored) {
+            Thread.currentThread().interrupt();
+            return best;
         }
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.ensemble;
 
 import io.quorate.admin.Json;
+import io.quorate.admin.LoadReport;
 import io.quorate.client.Client;
 import io.quorate.client.ClientSettings;
 import io.quorate.client.Failure;
@@ -10,6 +11,7 @@ import io.quorate.command.CommandException;
 import io.quorate.command.PrintableText;
 import io.quorate.protocol.client.AdminCall;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -29,13 +31,24 @@ record SuperUserCalls(ServerSessions sessions) {
     /// @throws CommandException if it has failed, or if its result is unknown
     Optional<Map<String, String>> send(List<ServerAddress> servers, String command, Map<String, String> parameters)
             throws InterruptedException {
+        return call(servers, command, parameters).map(SuperUserCalls::fields);
+    }
+
+    /// The clients of one server, with the names of their logins. Empty unless this is the super user.
+    Optional<LoadReport> load(ServerAddress server) throws InterruptedException {
+        return call(List.of(server), "client_load", Map.of())
+                .flatMap(json -> LoadReport.parse(new String(json, StandardCharsets.UTF_8)));
+    }
+
+    private Optional<byte[]> call(List<ServerAddress> servers, String command, Map<String, String> parameters)
+            throws InterruptedException {
         var call = new AdminCall(ThreadLocalRandom.current().nextLong(), command, AdminClient.query(parameters));
         for (ServerAddress server : servers) {
             try (Client client = open(server)) {
                 if (client == null) {
                     break;
                 }
-                Optional<Map<String, String>> reply = await(call, client);
+                Optional<byte[]> reply = await(call, client);
                 if (reply.isPresent()) {
                     return reply;
                 }
@@ -55,13 +68,13 @@ record SuperUserCalls(ServerSessions sessions) {
         }
     }
 
-    private static Optional<Map<String, String>> await(AdminCall call, Client client) throws InterruptedException {
+    private static Optional<byte[]> await(AdminCall call, Client client) throws InterruptedException {
         long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
         while (System.nanoTime() - deadlineNanos < 0) {
             try {
                 byte[] json = Client.await(client.getData(call.path(), false)).data();
                 if (json != null && json.length > 0) {
-                    return Optional.of(fields(json));
+                    return Optional.of(json);
                 }
             } catch (RequestException e) {
                 if (e.is(Failure.NO_NODE) || e.is(Failure.AUTH_FAILED) || e.is(Failure.SESSION_CLOSED_REQUIRE_AUTH)) {

@@ -39,6 +39,35 @@ public final class LocalConfigs {
                 .toList();
     }
 
+    /// The installation's configuration, if this user can read it.
+    public static Optional<ServerConfig> installed() {
+        try {
+            return Installation.serverConfig().map(file -> read(file, List.of()));
+        } catch (CommandException ignored) {
+            return Optional.empty();
+        }
+    }
+
+    /// A relative path in a configuration starts at the working directory of the server that runs with it.
+    public static Path resolve(ServerConfig config, Path path) {
+        Path file = config.file();
+        if (path.isAbsolute() || file == null) {
+            return path;
+        }
+        Optional<String> user = ProcessHandle.current().info().user();
+        for (ProcessHandle process : ProcessHandle.allProcesses().toList()) {
+            try {
+                Path other = of(process, user).map(ServerConfig::file).orElse(null);
+                if (other != null && Files.isSameFile(file, other)) {
+                    return ServerProcessFinder.resolve(process.pid(), path.toString());
+                }
+            } catch (IOException ignored) {
+                // The process has ended, or its directory is not visible.
+            }
+        }
+        return path;
+    }
+
     /// A configuration says where secrets are read and sent, and anybody can start a process that looks like a server.
     /// So the process must be this user's, or the file must be root's.
     private static Optional<ServerConfig> of(ProcessHandle process, Optional<String> user) {

@@ -10,13 +10,17 @@ import io.quorate.model.ServerId;
 import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.http.AdminToken;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.inspection.Inspection;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /// One server of an ensemble on this machine. Its files are `zoo.cfg`, `data/myid`, `server.log` and `server.pid`.
@@ -57,8 +61,23 @@ record LocalServer(int id, Path directory, int clientPort, int quorumPort, int e
         return directory.resolve("server.pid");
     }
 
+    Path tokenFile() {
+        return data().resolve(AdminToken.FILE_NAME);
+    }
+
+    Optional<String> token() {
+        try {
+            return Optional.of(AdminToken.read(tokenFile()));
+        } catch (IOException ignored) {
+            return Optional.empty();
+        }
+    }
+
+    /// The link has the token, so that one click opens all pages.
     String console() {
-        return "http://" + HOST + ":" + adminPort + "/console/";
+        return "http://" + HOST + ":" + adminPort + "/console/"
+                + token().map(secret -> "?token=" + URLEncoder.encode(secret, StandardCharsets.UTF_8))
+                        .orElse("");
     }
 
     String address() {

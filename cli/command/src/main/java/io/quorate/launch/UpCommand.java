@@ -3,6 +3,8 @@ package io.quorate.launch;
 import io.quorate.command.CommandException;
 import io.quorate.command.Subcommand;
 import io.quorate.command.TerminalWriter;
+import io.quorate.runtime.http.AdminToken;
+import io.quorate.storage.RealDisk;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -11,6 +13,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
@@ -101,7 +104,21 @@ public final class UpCommand extends Subcommand {
         FileChannel lock = lock(files, ensemble);
         try (lock) {
             files.write(ensemble);
+            writeTokens(ensemble.servers());
             return new UpRun(ensemble, screen(), oneByOne).run();
+        }
+    }
+
+    /// The servers share one token, as a browser has one cookie for all ports of a host.
+    private static void writeTokens(List<LocalServer> servers) throws IOException {
+        String secret = servers.stream()
+                .flatMap(server -> server.token().stream())
+                .findFirst()
+                .orElseGet(AdminToken::newSecret);
+        for (LocalServer server : servers) {
+            if (!Files.exists(server.tokenFile())) {
+                AdminToken.write(server.tokenFile(), secret, new RealDisk());
+            }
         }
     }
 

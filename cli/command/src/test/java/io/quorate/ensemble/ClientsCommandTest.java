@@ -43,7 +43,10 @@ final class ClientsCommandTest {
         try (ThreeServers servers = new ThreeServers(directory, "").withDefaultAccess()) {
             Files.writeString(servers.config(1), "console.changes=true\n", StandardOpenOption.APPEND);
             servers.start();
-            String first = "--server " + servers.address(1);
+            String stranger = "--server " + servers.address(1);
+            assertThat(clients(servers, "limit x509:CN=app 5 " + stranger).refused())
+                    .contains("Not allowed", "--token-file", "--auth");
+            String first = stranger + " --config " + servers.config(1);
             assertThat(clients(servers, first).err()).contains("Server 2: ", "Server 3: ", "Name it in --server.");
             assertThat(clients(servers, "--server " + servers.connectString() + " --config " + servers.config(2))
                             .err()
@@ -78,7 +81,8 @@ final class ClientsCommandTest {
                             ThreeServers.IDS,
                             id -> clients(
                                     servers,
-                                    "limit digest:app" + id + " 5 --admin 127.0.0.1:" + servers.adminPort(id))))
+                                    "limit digest:app" + id + " 5 --admin 127.0.0.1:" + servers.adminPort(id)
+                                            + " --config " + servers.config(id))))
                     .allMatch(run -> run.exitCode() == 0 && run.err().contains("is not connected to"));
             servers.await(() -> clients(servers, first).out().split("limit 5/s", -1).length == 4);
 
@@ -86,7 +90,8 @@ final class ClientsCommandTest {
             owner.addAuthInfo("digest", "root:secret".getBytes(StandardCharsets.UTF_8));
             owner.setACL("/", ZooDefs.Ids.CREATOR_ALL_ACL, -1);
             owner.close();
-            assertThat(clients(servers, "undo digest:app1 " + first).refused()).contains("Not allowed");
+            assertThat(clients(servers, "undo digest:app1 " + stranger).refused())
+                    .contains("Not allowed");
             assertThat(undoInConsole(servers.adminPort(1), "root:guess")).isEqualTo(403);
             assertThat(undoInConsole(servers.adminPort(2), "root:secret")).isEqualTo(403);
             assertThat(undoInConsole(servers.adminPort(1), "root:secret")).isEqualTo(200);

@@ -179,7 +179,20 @@ final class EnsembleCommandsTest {
             assertThat(ApacheAdminServer.get(second, List.of(), "configuration"))
                     .contains("\"server_id\" : 2")
                     .startsWith("Date: ");
-            assertThat(leader(closed.getLocalPort(), servers.leader() % 3 + 1, "-s", servers.connectString())
+            ZooKeeper owner = servers.connect();
+            try {
+                owner.addAuthInfo("digest", "alice:wonder land".getBytes(US_ASCII));
+                var _ = owner.setACL("/", new ArrayList<>(ZooDefs.Ids.CREATOR_ALL_ACL), -1);
+            } finally {
+                owner.close();
+            }
+            assertThat(leader(
+                                    closed.getLocalPort(),
+                                    servers.leader() % 3 + 1,
+                                    "-s",
+                                    servers.connectString(),
+                                    "--auth",
+                                    "alice:wonder land")
                             .succeeded())
                     .contains("is the leader now");
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.command.CommandRun;
 import io.quorate.command.ThreeServers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +62,7 @@ final class RebalanceCommandTest {
                     ThreeServers.IDS.stream()
                             .map(id -> "127.0.0.1:" + servers.adminPort(id))
                             .toList());
-            ZooKeeper local = connect(servers, "local");
+            connect(servers, "local");
             connect(servers, "another local");
             ZooKeeper owner = connect(servers, "owner");
             owner.create("/lock", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
@@ -71,14 +72,16 @@ final class RebalanceCommandTest {
                     .contains("3 at server 1, 0 at server 2", "1 client with ephemeral", "2 clients with local");
             assertThat(disconnected).isEmpty();
 
-            CommandRun forced = rebalance(servers, "--all", "--admin", admins);
+            assertThat(rebalance(servers, "--all", "--admin", admins).failed(1))
+                    .startsWith("Not allowed: a rebalance needs");
+            owner.addAuthInfo("digest", "alice:wonder".getBytes(StandardCharsets.UTF_8));
+            owner.setACL("/", ZooDefs.Ids.CREATOR_ALL_ACL, -1);
+            CommandRun forced = rebalance(servers, "--all", "--admin", admins, "--auth", "alice:wonder");
             assertThat(forced.exitCode()).isOne();
             assertThat(forced.out()).as(forced.err()).contains("remain uneven", "At server 1, 1 client came back");
             assertThat(disconnected).containsExactly("owner");
             assertThat(owner.exists("/lock", false)).isNotNull();
 
-            local.setACL("/", ZooDefs.Ids.READ_ACL_UNSAFE, -1);
-            assertThat(rebalance(servers, "--admin", admins).failed(1)).startsWith("Not allowed: a rebalance needs");
             assertThat(rebalance(servers, "--rate", 0).failed(2)).contains("expected 1 to 1000");
             servers.stop(servers.leader() == 3 ? 2 : 3);
             assertThat(rebalance(servers).failed(1)).contains("Wait until all servers serve");

@@ -8,6 +8,7 @@ import io.quorate.client.RequestException;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.http.ConsolePages;
 import io.quorate.runtime.http.HostHeader;
+import io.quorate.runtime.http.HttpAuthorizer;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.runtime.rules.RuleStore;
 import io.quorate.transport.web.WebRequest;
@@ -31,9 +32,10 @@ final class Console implements ConsolePages {
     private final ClientsPage clients;
     private final PasswordCheck signIn;
     private final LeaderChange leader;
+    private final OperatorCheck operator;
     private final LiveServerStats stats;
 
-    Console(LiveServerStats stats, RuleStore rules) {
+    Console(LiveServerStats stats, RuleStore rules, HttpAuthorizer authorizer) {
         this.stats = stats;
         ServerConfig config = stats.config();
         this.events = stats.recentEvents();
@@ -42,11 +44,12 @@ final class Console implements ConsolePages {
         this.ensemble = new EnsemblePage(stats, secure);
         this.peerSamples = new PeerSamples(peers);
         this.visitors = new VisitorSessions(stats, config);
+        this.operator = new OperatorCheck(stats, visitors, authorizer);
         this.znodes = new ZnodeRoutes(stats, visitors, config);
-        this.sessions = new SessionsPage(stats, new PeerSessions(peers));
+        this.sessions = new SessionsPage(stats, operator, new PeerSessions(peers));
         this.signIn = new PasswordCheck(stats, config.auth(), visitors);
-        this.clients = new ClientsPage(stats, visitors, rules, secure);
-        this.leader = new LeaderChange(stats, visitors);
+        this.clients = new ClientsPage(stats, operator, rules, secure);
+        this.leader = new LeaderChange(stats, operator);
         this.samples = new Sampler(stats);
         samples.start();
     }
@@ -129,7 +132,7 @@ final class Console implements ConsolePages {
     private Fields answer(String name, WebRequest request)
             throws IOException, InterruptedException, HttpErrorException {
         return switch (name) {
-            case "ensemble" -> ensemble.fields();
+            case "ensemble" -> ensemble.fields(operator.showsSessions(request));
             case "leader" -> leader.answer(request);
             case "news" -> new Fields().with("news", events.fields());
             case "samples" -> samples.answer(request);
@@ -137,7 +140,13 @@ final class Console implements ConsolePages {
             case "clients" -> clients.answer(request);
             case "visitor" -> signIn.check(request);
             case "backups" -> new BackupPage(stats.config(), stats.lastBackupMillis()).fields();
-            default -> znodes.answer(name, request);
+            default -> {
+                Fields reply = znodes.answer(name, request);
+                if (!operator.showsSessions(request)) {
+                    SessionIds.hideIn(reply);
+                }
+                yield reply;
+            }
         };
     }
 

@@ -31,7 +31,9 @@ final class EnsemblePage {
 
     /// This server's own status, and the last replies of the others if the configuration contains their client
     /// addresses.
-    Fields fields() throws InterruptedException {
+    ///
+    /// @param withLogins whether the conditions may name logins
+    Fields fields(boolean withLogins) throws InterruptedException {
         Status status = stats.status();
         long self = stats.configured().serverId();
         List<ServerStats.Peer> peers = stats.peers();
@@ -62,7 +64,11 @@ final class EnsemblePage {
                         "majority",
                         status.config().groups() == null ? status.config().majority() : null)
                 .with("in_sync", status.inSync().stream().map(ServerId::value).toList())
-                .with("conditions", translatable(stats.conditions()))
+                .with(
+                        "conditions",
+                        translatable(stats.conditions().stream()
+                                .map(condition -> withLogins ? condition : condition.withoutLogins())
+                                .toList()))
                 .with("servers", servers);
     }
 

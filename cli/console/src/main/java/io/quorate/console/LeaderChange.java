@@ -5,12 +5,11 @@ import io.quorate.model.ServerId;
 import io.quorate.runtime.failover.LeaderChanges;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.transport.web.WebRequest;
-import io.quorate.tree.Tree;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Makes another server the leader, for a visitor who has all permissions on the root, as the HTTP command requires.
-record LeaderChange(LiveServerStats stats, VisitorSessions visitors) {
+/// Makes another server the leader, as the HTTP command does.
+record LeaderChange(LiveServerStats stats, OperatorCheck operator) {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderChange.class);
 
     /// Returns when the server leads.
@@ -36,11 +35,10 @@ record LeaderChange(LiveServerStats stats, VisitorSessions visitors) {
     }
 
     private void authorize(WebRequest request) throws HttpErrorException, InterruptedException {
-        Tree tree = stats.tree();
-        if (tree == null) {
+        if (stats.tree() == null) {
             throw notChanged(503, "this server has no leader");
         }
-        visitors.visitor(request).requireAllOnRoot(tree);
+        operator.require(request);
     }
 
     private static HttpErrorException notChanged(int status, String reason) {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /// The sessions of the ensemble with their ephemeral znodes, connections, logins and watches.
-record SessionsPage(ServerStats stats, PeerSessions peers) {
+record SessionsPage(ServerStats stats, OperatorCheck operator, PeerSessions peers) {
     /// A longer page would be slow and too long to read.
     private static final int MAX_ROWS = 100;
 
@@ -19,9 +19,13 @@ record SessionsPage(ServerStats stats, PeerSessions peers) {
     Fields answer(WebRequest request) throws HttpErrorException, InterruptedException {
         Map<String, String> parameters = request.parameters();
         if (request.method().equals("GET")) {
+            if (!operator.showsSessions(request)) {
+                throw OperatorCheck.rejection();
+            }
             List<ServerSessions> others = Boolean.parseBoolean(parameters.get("peers")) ? peers.ask() : List.of();
             return list(survey(), own(), others, parameters);
         }
+        operator.require(request);
         return close(parameters.getOrDefault("close", ""));
     }
 

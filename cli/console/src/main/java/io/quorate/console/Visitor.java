@@ -5,12 +5,9 @@ import io.quorate.client.Client;
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
 import io.quorate.transport.web.WebRequest;
-import io.quorate.tree.Tree;
-import io.quorate.tree.Znode;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// A visitor of the console: their session, and their identities for ACLs.
@@ -26,17 +23,6 @@ record Visitor(Client client, AuthSettings auth, List<Identity> identities) {
         return authorization != null && authorization.startsWith("digest ")
                 ? URLDecoder.decode(authorization.substring(7), StandardCharsets.UTF_8)
                 : "";
-    }
-
-    /// As the protected HTTP commands do.
-    void requireAllOnRoot(Tree tree) throws HttpErrorException {
-        Znode root = tree.find("/");
-        // A combined mask would match if any one permission is granted.
-        if (root == null
-                || !IntStream.of(Acl.READ, Acl.WRITE, Acl.CREATE, Acl.DELETE, Acl.ADMIN)
-                        .allMatch(permission -> may(permission, root.acl()))) {
-            throw new HttpErrorException(403, "Not authorized");
-        }
     }
 
     boolean may(int permission, @Nullable List<Acl> acl) {

@@ -3,6 +3,7 @@ package io.quorate.load;
 import io.quorate.admin.Fields;
 import io.quorate.admin.LoadReport;
 import io.quorate.admin.LoadReport.Member;
+import io.quorate.admin.Logins;
 import io.quorate.client.ServerAddress;
 import io.quorate.load.ServerLoad.State;
 import io.quorate.metrics.ClientLoad;
@@ -11,6 +12,7 @@ import io.quorate.probe.Hosts;
 import io.quorate.replica.fairness.ClientRule;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,11 +108,18 @@ public record EnsembleLoad(List<ServerLoad> servers) {
 
     /// With the sums of their counts, the oldest first.
     public Map<ClientRule, Long> rules() {
+        // Each server lists all rules, but some servers hide the logins in them.
+        Map<ClientRule, ClientRule> named = new HashMap<>();
+        reports()
+                .flatMap(report -> report.rules().keySet().stream())
+                .filter(rule -> !Logins.isHidden(rule.client()))
+                .forEach(rule -> named.put(LoadReport.withoutLogin(rule), rule));
         Map<ClientRule, Long> rules = new LinkedHashMap<>();
         reports()
                 .flatMap(report -> report.rules().entrySet().stream())
                 .sorted(Comparator.comparingLong(rule -> rule.getKey().sinceMillis()))
-                .forEachOrdered(rule -> rules.merge(rule.getKey(), rule.getValue(), Long::sum));
+                .forEachOrdered(rule ->
+                        rules.merge(named.getOrDefault(rule.getKey(), rule.getKey()), rule.getValue(), Long::sum));
         return rules;
     }
 

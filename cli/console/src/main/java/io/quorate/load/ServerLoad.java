@@ -93,6 +93,10 @@ public record ServerLoad(
         return address != null && other != null && Hosts.areSame(address, other);
     }
 
+    public boolean hidesLogins() {
+        return report != null && report.hidesLogins();
+    }
+
     /// Whether it is known to enforce the rules.
     public boolean enforces() {
         return state == State.REPORTS || state == State.NOT_WHITELISTED;

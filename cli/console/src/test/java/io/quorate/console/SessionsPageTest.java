@@ -54,12 +54,12 @@ final class SessionsPageTest {
     @Test
     void withoutIdsEachSessionIsListedOnceAndOwnersAreRecognized() {
         String reply = ConnectedSession.reply(List.of(session(OWNER, "sasl:app"), session(READER, "sasl:app2")), false);
-        assertThat(reply).doesNotContain(OWNER.toString(), READER.toString());
+        assertThat(reply).doesNotContain(OWNER.toString(), READER.toString(), "app");
         ServerSessions other = ServerSessions.ask(2, null, _ -> reply);
         assertThat(page(other, Map.of())).contains("total:2,connected:0,found:2", "id:null");
-        assertThat(page(other, Map.of("client", "sasl:app")))
-                .contains("found:1", "id:" + OWNER, "logins:[sasl:app],server:2");
-        for (String search : List.of("APP2", "a=b", "a%3Db", READER.toString())) {
+        assertThat(page(other, Map.of("client", "sasl:(hidden)")))
+                .contains("found:2", "id:" + OWNER, "logins:[sasl:(hidden)],server:2");
+        for (String search : List.of("a=b", "a%3Db", READER.toString())) {
             assertThat(page(other, Map.of("search", search))).as(search).contains("found:1");
         }
     }
@@ -69,6 +69,7 @@ final class SessionsPageTest {
         String reply = ConnectedSession.reply(List.of(session(LOCAL, "sasl:app")), true);
         ServerSessions other = ServerSessions.ask(2, null, _ -> reply);
         assertThat(page(other, Map.of())).contains("total:3", "sasl:app").doesNotContain(LOCAL.toString());
+        assertThat(page(other, Map.of("search", "APP"))).contains("found:1");
         assertThat(page(other, Map.of("search", LOCAL.toString()))).contains("found:0");
     }
 

@@ -101,9 +101,8 @@ public record ClientCheck(Supplier<List<ClientLoad>> clients) implements Conditi
     }
 
     private static Sentence names(List<Share<ClientLoad>> heavy) {
-        return Sentence.of(
-                "Clients: %s.",
-                Amounts.list(
-                        heavy.stream().map(share -> share.client().client()).toList()));
+        return new ClientList(
+                        heavy.stream().map(share -> share.client().client()).toList())
+                .sentence();
     }
 }

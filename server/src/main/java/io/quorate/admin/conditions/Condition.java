@@ -30,6 +30,13 @@ public record Condition(
         return detail == null ? this : withDetail(Sentence.of("For details, see the server's log or its console."));
     }
 
+    /// For a reader that may not see the names of logins.
+    public Condition withoutLogins() {
+        return detail != null && detail.values().size() == 1 && detail.values().getFirst() instanceof ClientList clients
+                ? withDetail(clients.withoutLogins().sentence())
+                : this;
+    }
+
     /// The sentence and the detail, in English.
     public String description() {
         return detail == null ? sentence.toString() : sentence + " " + detail;

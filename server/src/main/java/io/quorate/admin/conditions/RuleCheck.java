@@ -51,6 +51,6 @@ public record RuleCheck(Supplier<List<ClientRule>> rules, InstantSource clock) i
                         sentence,
                         Sentence.of(
                                 "List the rules with quorate clients. If one is no longer needed, run quorate clients undo CLIENT."))
-                .withDetail(Sentence.of("Clients: %s.", Amounts.list(names)));
+                .withDetail(new ClientList(names).sentence());
     }
 }

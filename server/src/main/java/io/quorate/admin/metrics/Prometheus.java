@@ -17,6 +17,7 @@ import io.prometheus.metrics.model.snapshots.SummarySnapshot;
 import io.prometheus.metrics.model.snapshots.SummarySnapshot.SummaryDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.UnknownSnapshot;
 import io.prometheus.metrics.model.snapshots.UnknownSnapshot.UnknownDataPointSnapshot;
+import io.quorate.admin.Logins;
 import io.quorate.admin.Mode;
 import io.quorate.admin.ServerStats;
 import io.quorate.metrics.Distribution;
@@ -24,7 +25,6 @@ import io.quorate.metrics.Metric;
 import io.quorate.metrics.Total;
 import io.quorate.model.OpCode;
 import io.quorate.transport.clients.statistics.Connections;
-import io.quorate.transport.web.WebHandler;
 import io.quorate.transport.web.WebRequest;
 import io.quorate.transport.web.WebResponse;
 import java.util.ArrayList;
@@ -32,13 +32,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Exports the metrics to Prometheus. They have ZooKeeper's names, so existing dashboards keep working. In
 /// addition, each operation has a latency histogram, which can be aggregated across servers.
-public final class Prometheus implements WebHandler {
+public final class Prometheus {
+    /// What a reader may see of the most expensive clients.
+    public enum Clients {
+        NONE,
+        WITHOUT_LOGINS,
+        NAMED
+    }
+
     /// The upper bounds of the histogram buckets, in microseconds: 100, 200, 500, 1000 and so on, up to 10 s.
     private static final List<Long> BUCKETS = Stream.iterate(100L, decade -> decade * 10)
             .flatMap(decade -> Stream.of(decade, 2 * decade, 5 * decade))
@@ -73,19 +79,23 @@ public final class Prometheus implements WebHandler {
         }
     }
 
-    @Override
-    public WebResponse answer(WebRequest request) {
-        return answer(request, true);
-    }
-
     /// Prometheus prefers protobuf when it collects native histograms or creation times, but also accepts text.
-    public WebResponse answer(WebRequest request, boolean namesClients) {
-        Predicate<String> shown = name -> namesClients || !name.startsWith(TopClients.PREFIX);
+    public WebResponse answer(WebRequest request, Clients clients) {
         String accepted = request.header("accept");
         ExpositionFormatWriter writer = formats.findWriter(
                 accepted == null ? null : PROTOBUF.matcher(accepted).replaceAll(""));
-        return new WebResponse(
-                200, writer.getContentType(), Map.of(), out -> writer.write(out, registry.scrape(shown)));
+        return new WebResponse(200, writer.getContentType(), Map.of(), out -> writer.write(out, scrape(clients)));
+    }
+
+    private MetricSnapshots scrape(Clients clients) {
+        MetricSnapshots.Builder snapshots = MetricSnapshots.builder();
+        registry.scrape().forEach(snapshots::metricSnapshot);
+        switch (clients) {
+            case NONE -> {}
+            case WITHOUT_LOGINS -> TopClients.export(Logins.hide(stats.clientLoads()), snapshots);
+            case NAMED -> TopClients.export(stats.clientLoads(), snapshots);
+        }
+        return snapshots.build();
     }
 
     private MetricSnapshots collect() {
@@ -94,7 +104,6 @@ public final class Prometheus implements WebHandler {
         Monitor.values(stats, connections).forEach((name, series) -> export(name, series, snapshots));
         snapshots.metricSnapshot(requests(connections.latencies()));
         snapshots.metricSnapshot(role());
-        TopClients.export(stats.clientLoads(), snapshots);
         return snapshots.build();
     }
 

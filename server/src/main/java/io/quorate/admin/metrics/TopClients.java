@@ -10,7 +10,7 @@ import java.util.function.ToDoubleFunction;
 
 /// Gauges for the most expensive clients. They are few, as each name is a time series.
 final class TopClients {
-    static final String PREFIX = "top_client_";
+    private static final String PREFIX = "top_client_";
 
     private static final int MAX_CLIENTS = 5;
 

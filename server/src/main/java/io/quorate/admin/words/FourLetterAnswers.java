@@ -5,6 +5,7 @@ import io.quorate.admin.Fields;
 import io.quorate.admin.HotPathList;
 import io.quorate.admin.Json;
 import io.quorate.admin.LoadReport;
+import io.quorate.admin.Logins;
 import io.quorate.admin.Mode;
 import io.quorate.admin.Numbers;
 import io.quorate.admin.ServerStats;
@@ -145,7 +146,7 @@ public final class FourLetterAnswers implements FourLetterWords {
                         + "\n";
             case "cons" -> lines(connections.rows(), ConnectionLine::full) + "\n";
             case SESSION -> connectionOf(command, connections);
-            case ConnectedSession.WORD -> ConnectedSession.reply(stats.connectedSessions(), isListed("cons"));
+            case ConnectedSession.WORD -> ConnectedSession.reply(stats.connectedSessions(), Logins.arePublic(allowed));
             case LAST_HOUR -> {
                 long after = command.equals(word) ? -1 : Long.parseLong(command.substring(word.length() + 1));
                 yield Json.line(stats.samplesAfter(after)) + "\n";
@@ -153,7 +154,8 @@ public final class FourLetterAnswers implements FourLetterWords {
             case "wchs" -> watches();
             case "hash" -> digests(status);
             case "hotp" -> HotPathList.text(stats);
-            case LoadReport.WORD -> Json.of(LoadReport.of(stats).fields()) + "\n";
+            case LoadReport.WORD ->
+                Json.of(LoadReport.of(stats, Logins.arePublic(allowed)).fields()) + "\n";
             case "dirs" -> "datadir_size: " + stats.snapshotBytes() + "\nlogdir_size: " + stats.logBytes() + "\n";
             case "srst" -> {
                 stats.operations().resetTotals();
@@ -220,6 +222,7 @@ public final class FourLetterAnswers implements FourLetterWords {
     private String conditions(Status status, Connections connections) {
         var shown = stats.conditions().stream()
                 .map(condition -> showsDetail(condition) ? condition : condition.withoutDetail())
+                .map(condition -> Logins.arePublic(allowed) ? condition : condition.withoutLogins())
                 .map(ConditionJson::translatable)
                 .toList();
         Fields reply = new Fields().with(ConditionJson.LIST, shown);

@@ -2,6 +2,7 @@ package io.quorate.runtime.http;
 
 import io.quorate.admin.Fields;
 import io.quorate.admin.Json;
+import io.quorate.admin.LoadReport;
 import io.quorate.model.ServerId;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
@@ -32,6 +33,7 @@ public record AdminCallRunner(LiveServerStats stats, RuleStore rules, Consumer<E
         try {
             Map<String, String> parameters = parameters(called.call().query());
             return switch (called.call().command()) {
+                case "client_load" -> LoadReport.of(stats, true).fields();
                 case "client_rule" -> rules.change(parameters, called.address(), called.caller());
                 case "leader_change" ->
                     LeaderChangeCommand.change(

@@ -1,5 +1,6 @@
 package io.quorate.runtime.http;
 
+import io.quorate.admin.Logins;
 import io.quorate.admin.metrics.Prometheus;
 import io.quorate.model.Identity;
 import io.quorate.runtime.configuration.ServerConfig;
@@ -10,7 +11,6 @@ import io.quorate.transport.web.WebHandler;
 import io.quorate.transport.web.WebRequest;
 import io.quorate.transport.web.WebResponse;
 import io.quorate.tree.Tree;
-import io.quorate.tree.Znode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -35,20 +35,21 @@ final class AdminPages implements WebHandler {
     private final RuleStore rules;
 
     AdminPages(
-            ServerConfig config,
             LiveServerStats stats,
+            AdminToken token,
             Prometheus prometheus,
             List<ConsolePages> pages,
             SnapshotEndpoints snapshots,
             RuleStore rules) {
+        ServerConfig config = stats.config();
         this.rules = rules;
         this.pages = pages;
         this.snapshots = snapshots;
         this.stats = stats;
-        this.authorizer = new HttpAuthorizer(config.auth());
+        this.authorizer = new HttpAuthorizer(config.auth(), token);
         this.canStop = new CanStopPage(stats);
         this.commandsPath = config.admin().commandsPath();
-        this.guard = new BrowserGuard(config.admin());
+        this.guard = new BrowserGuard(config.admin(), token);
         this.commands = new Commands(stats);
         this.health = new Health(stats);
         this.prometheus = prometheus;
@@ -77,9 +78,12 @@ final class AdminPages implements WebHandler {
             case "/live" -> probeResponse(health.isAlive(), "alive", "");
             case "/ready" -> probeResponse(health.isReady(), "ready", health.readinessAdvice());
             case "/health" ->
-                WebResponse.text(health.isWorking() ? 200 : 503, JSON, health.report(guard.allowsReading(request)));
+                WebResponse.text(
+                        health.isWorking() ? 200 : 503,
+                        JSON,
+                        health.report(guard.allowsReading(request), showsSessions(request)));
             case "/can-stop" -> canStop.answer(request);
-            case "/metrics" -> prometheus.answer(request, guard.allowsReading(request));
+            case "/metrics" -> prometheus.answer(request, clientsShownTo(request));
             default ->
                 WebResponse.text(
                         404,
@@ -87,6 +91,21 @@ final class AdminPages implements WebHandler {
                         "Not found. Available paths: " + (pages.isEmpty() ? "" : "/console, ") + commandsPath
                                 + ", /live, /ready, /health, /can-stop and /metrics.\n");
         };
+    }
+
+    /// Whether the reply may have session ids and login names.
+    private boolean showsSessions(WebRequest request) {
+        return Logins.arePublic(stats.config().fourLetterWords())
+                || (guard.allowsZnodes(request)
+                        && authorizer.mayInspect(
+                                request, authorizer.identities(request), HttpAuthorizer.rootAcl(stats.appliedTree())));
+    }
+
+    private Prometheus.Clients clientsShownTo(WebRequest request) {
+        if (!guard.allowsReading(request)) {
+            return Prometheus.Clients.NONE;
+        }
+        return showsSessions(request) ? Prometheus.Clients.NAMED : Prometheus.Clients.WITHOUT_LOGINS;
     }
 
     private WebResponse command(String name, WebRequest request) {
@@ -104,7 +123,12 @@ final class AdminPages implements WebHandler {
             if (command.access() != Command.Access.PROBE) {
                 guard.check(request, command.isChange());
             }
-            return WebResponse.text(200, JSON, commands.answer(command, request.parameters()));
+            boolean showsSessions = showsSessions(request);
+            if (command.access() == Command.Access.SESSIONS && !showsSessions) {
+                throw authorizer.rejection(request);
+            }
+            var call = new Command.Call(request.parameters(), showsSessions);
+            return WebResponse.text(200, JSON, commands.answer(command, call));
         } catch (CommandRejectedException e) {
             return rejected(e.status(), name, e.getMessage());
         }
@@ -127,8 +151,7 @@ final class AdminPages implements WebHandler {
                 throw new CommandRejectedException(503, Commands.NOT_SERVING);
             }
             guard.check(request, true);
-            Znode root = tree.find("/");
-            List<Identity> caller = authorizer.check(request, root == null ? List.of() : root.acl());
+            List<Identity> caller = authorizer.check(request, HttpAuthorizer.rootAcl(tree));
             return switch (command) {
                 case CLIENT_RULE ->
                     command.succeeded(

@@ -1,5 +1,6 @@
 package io.quorate.runtime.http;
 
+import io.quorate.admin.Logins;
 import io.quorate.admin.conditions.CertificatesInUse.Port;
 import io.quorate.admin.metrics.Prometheus;
 import io.quorate.admin.metrics.QuantileWindow;
@@ -10,6 +11,7 @@ import io.quorate.runtime.lifecycle.BackgroundTimer;
 import io.quorate.runtime.lifecycle.ShutdownSequence;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.runtime.rules.RuleStore;
+import io.quorate.storage.RealDisk;
 import io.quorate.transport.PortUnavailableException;
 import io.quorate.transport.tls.Encryption;
 import io.quorate.transport.web.WebHandler;
@@ -46,22 +48,24 @@ public record AdminPorts(ShutdownSequence shutdown) {
         QuantileWindow window = new QuantileWindow(stats);
         // Scrapes may come at any interval, or not at all.
         new BackgroundTimer("quantiles", shutdown).repeat(QuantileWindow.STEP, window::advance);
+        AdminToken token = AdminToken.open(config, new RealDisk());
+        HttpAuthorizer authorizer = new HttpAuthorizer(config.auth(), token);
         if (admin.enabled()) {
             boolean hasConsole = !"false".equals(System.getProperty(CONSOLE_PROPERTY));
             List<ConsolePages> pages = ServiceLoader.load(ConsolePages.Provider.class).stream()
                     .filter(found -> hasConsole)
-                    .map(found -> found.get().open(stats, rules))
+                    .map(found -> found.get().open(stats, rules, authorizer))
                     .toList();
             pages.forEach(more -> shutdown.add(more::close));
             WebHandler adminPages = new LazyHandler(
-                    () -> new AdminPages(config, stats, new Prometheus(stats, window, true), pages, snapshots, rules));
+                    () -> new AdminPages(stats, token, new Prometheus(stats, window, true), pages, snapshots, rules));
             OptionalInt bound = ports.open(
                     pages.isEmpty() ? "the HTTP admin server" : "the HTTP admin server and the console",
                     "admin.serverPort",
                     admin.host(),
                     admin.port(),
                     stats.certificates().watch(Port.ADMIN, encryption(admin.tls())),
-                    admin.token() == null ? adminPages : new TokenAuthenticator(admin.token(), adminPages));
+                    new TokenAuthenticator(token, adminPages));
             String scheme = admin.tls() == null || admin.tls().alsoPlain() ? "http://" : "https://";
             bound.ifPresent(
                     port -> stats.setAdminUrl(scheme + new HostPort(admin.host(), port) + admin.commandsPath()));
@@ -72,7 +76,14 @@ public record AdminPorts(ShutdownSequence shutdown) {
                     admin.commandsPath())));
         }
         for (ServerConfig.MetricsPort metrics : admin.metrics()) {
-            WebHandler page = new LazyHandler(() -> new Prometheus(stats, window, metrics.withJvm()));
+            WebHandler page = new LazyHandler(() -> {
+                Prometheus prometheus = new Prometheus(stats, window, metrics.withJvm());
+                return request -> prometheus.answer(
+                        request,
+                        token.isIn(request) || Logins.arePublic(stats.config().fourLetterWords())
+                                ? Prometheus.Clients.NAMED
+                                : Prometheus.Clients.WITHOUT_LOGINS);
+            });
             ports.open(
                     "Prometheus",
                     metrics.tls() == null ? "metricsProvider.httpPort" : "metricsProvider.httpsPort",

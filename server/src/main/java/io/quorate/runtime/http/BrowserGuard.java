@@ -10,18 +10,21 @@ final class BrowserGuard {
     /// Values of the header `Sec-Fetch-Site`, which browsers set and pages cannot.
     private static final Set<String> OTHER_SITES = Set.of("cross-site", "same-site");
 
-    static final String LOCAL_ONLY = "Only localhost may use this page. To allow other hosts, set admin.tokenPath, or"
-            + " the JVM option -Dio.quorate.admin.localOnly=false.";
+    static final String LOCAL_ONLY =
+            "Only localhost may use this page without the token, which is in admin.token in the"
+                    + " server's dataDir. Send the header 'Authorization: Bearer TOKEN', or add ?token=TOKEN in a browser.";
 
+    private final AdminToken token;
     private final String host;
     private final boolean enabled;
 
     /// The container image sets it where it opens the port, but not all that is on it.
     private final boolean localOnly;
 
-    /// The guard is off with a token or HTTPS. These already keep such pages out, and proxies may forward any
-    /// host name.
-    BrowserGuard(ServerConfig.Admin admin) {
+    /// The guard is off if the port needs the token or HTTPS. These already keep such pages out, and proxies may
+    /// forward any host name.
+    BrowserGuard(ServerConfig.Admin admin, AdminToken token) {
+        this.token = token;
         boolean httpsOnly = admin.tls() != null && !admin.tls().alsoPlain();
         this.host = admin.host();
         this.enabled = admin.token() == null && !httpsOnly && HostHeader.isLoopback(host);
@@ -32,6 +35,7 @@ final class BrowserGuard {
     boolean allowsZnodes(WebRequest request) {
         String hostHeader = request.header("host");
         return !localOnly
+                || token.isIn(request)
                 || (request.from().isLoopbackAddress() && (hostHeader == null || HostHeader.isOwn(hostHeader, host)));
     }
 
@@ -47,7 +51,9 @@ final class BrowserGuard {
             throw new CommandRejectedException(421, HostHeader.rejection(String.valueOf(request.header("host"))));
         }
         String site = request.header("sec-fetch-site");
-        if (enabled && isChange && site != null && OTHER_SITES.contains(site)) {
+        // A browser also sends the cookie for pages on other ports of this host.
+        boolean isGuarded = enabled || request.header("cookie") != null;
+        if (isGuarded && isChange && site != null && OTHER_SITES.contains(site)) {
             throw new CommandRejectedException(
                     403, "Pages of other sites cannot run this command. Open its URL directly.");
         }

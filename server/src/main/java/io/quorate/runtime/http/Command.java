@@ -9,16 +9,20 @@ import java.util.function.Supplier;
 /// One command of the HTTP interface.
 ///
 /// @param names the primary name, followed by aliases
-/// @param handler maps the query parameters to the reply's fields; a field `error` reports a failure
+/// @param handler maps the call to the reply's fields; a field `error` reports a failure
 /// @param isAlwaysAnswered whether the command also works while the server is not serving clients
-record Command(
-        List<String> names, Function<Map<String, String>, Fields> handler, boolean isAlwaysAnswered, Access access) {
+record Command(List<String> names, Function<Call, Fields> handler, boolean isAlwaysAnswered, Access access) {
     enum Access {
         /// For probes and metric collectors: shows no path, session, client or setting.
         PROBE,
         QUERY,
+        /// A query whose reply is made of session ids.
+        SESSIONS,
         CHANGE
     }
+
+    /// @param showsSessions whether the reply may have session ids and login names
+    record Call(Map<String, String> parameters, boolean showsSessions) {}
 
     /// @param names separated by spaces
     private Command(String names, Access access, Supplier<Fields> answer) {
@@ -31,6 +35,14 @@ record Command(
 
     static Command query(String names, Supplier<Fields> answer) {
         return new Command(names, Access.QUERY, answer);
+    }
+
+    static Command query(String names, Function<Call, Fields> answer) {
+        return new Command(List.of(names.split(" ")), answer, false, Access.QUERY);
+    }
+
+    static Command sessions(String names, Supplier<Fields> answer) {
+        return new Command(names, Access.SESSIONS, answer);
     }
 
     /// Creates a command that changes something and has an empty reply.

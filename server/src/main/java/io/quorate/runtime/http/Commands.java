@@ -6,7 +6,6 @@ import io.quorate.admin.Json;
 import io.quorate.admin.LoadReport;
 import io.quorate.admin.ServerStats;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The commands of ZooKeeper's HTTP admin server, with the same aliases, fields and layout, and a few more.
@@ -27,12 +26,14 @@ final class Commands {
         SessionAndWatchFields sessions = new SessionAndWatchFields(stats);
         // In alphabetical order, as the index lists them.
         all = List.of(
-                Command.query("client_load load", () -> LoadReport.of(stats).fields()),
+                Command.query(
+                        "client_load load",
+                        call -> LoadReport.of(stats, call.showsSessions()).fields()),
                 Command.query("configuration conf config", server::configuration),
                 Command.action("connection_stat_reset crst", stats.operations()::resetConnections),
-                Command.query("connections cons", server::connections),
+                Command.query("connections cons", call -> server.connections(call.showsSessions())),
                 Command.probe("dirs", server::directories),
-                Command.query("dump", sessions::dump),
+                Command.sessions("dump", sessions::dump),
                 Command.query("environment env envi", server::environment).always(),
                 Command.probe("get_trace_mask gtmk", server::traceMask).always(),
                 Command.probe("hash", server::digests),
@@ -46,15 +47,19 @@ final class Commands {
                 Command.query("observers obsr", ensemble::observers),
                 Command.probe("ruok", Fields::new),
                 Command.probe("server_stats srvr", server::statistics),
-                new Command(List.of("set_trace_mask", "stmk"), server::setTraceMask, true, Command.Access.CHANGE),
+                new Command(
+                        List.of("set_trace_mask", "stmk"),
+                        call -> server.setTraceMask(call.parameters()),
+                        true,
+                        Command.Access.CHANGE),
                 Command.action("stat_reset srst", stats.operations()::resetTotals),
                 Command.query("stats stat", server::statisticsWithConnections),
                 Command.query("system_properties sysp", server::systemProperties)
                         .always(),
                 Command.query("voting_view", ensemble::votingView),
                 Command.probe("watch_summary wchs", server::watchSummary),
-                Command.query("watches wchc", sessions::watches),
-                Command.query("watches_by_path wchp", sessions::watchesByPath),
+                Command.sessions("watches wchc", sessions::watches),
+                Command.sessions("watches_by_path wchp", sessions::watchesByPath),
                 Command.probe("zabstate", ensemble::zabState).always());
     }
 
@@ -73,12 +78,9 @@ final class Commands {
     }
 
     /// Runs a command and returns its JSON reply.
-    ///
-    /// @param parameters the query parameters
-    String answer(Command command, Map<String, String> parameters) {
+    String answer(Command command, Command.Call call) {
         boolean serves = stats.status().isActive() || stats.status().readOnly();
-        Fields fields =
-                serves || command.isAlwaysAnswered() ? command.handler().apply(parameters) : failed(NOT_SERVING);
+        Fields fields = serves || command.isAlwaysAnswered() ? command.handler().apply(call) : failed(NOT_SERVING);
         return json(command.name(), fields);
     }
 

@@ -14,6 +14,6 @@ public interface ConsolePages extends WebHandler, AutoCloseable {
 
     /// Registered in `META-INF/services`.
     interface Provider {
-        ConsolePages open(LiveServerStats stats, RuleStore rules);
+        ConsolePages open(LiveServerStats stats, RuleStore rules, HttpAuthorizer authorizer);
     }
 }

@@ -53,7 +53,8 @@ final class Health {
     /// Returns the health report as JSON, with a sentence for each problem. The conditions do not affect `status`.
     ///
     /// @param withDetails whether the reader may see znodes, clients and files
-    String report(boolean withDetails) {
+    /// @param withLogins whether the details may name logins
+    String report(boolean withDetails, boolean withLogins) {
         Status status = stats.status();
         if (!stats.diskCondition().isStalled()) {
             freeLogBytes = stats.freeLogBytes();
@@ -66,6 +67,7 @@ final class Health {
                         ConditionJson.LIST,
                         stats.conditions().stream()
                                 .map(condition -> withDetails ? condition : condition.withoutDetail())
+                                .map(condition -> withLogins ? condition : condition.withoutLogins())
                                 .map(ConditionJson::fields)
                                 .toList())
                 .with("server_state", Mode.of(status))

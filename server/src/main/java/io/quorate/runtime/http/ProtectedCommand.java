@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The HTTP commands that need all permissions on the root znode.
+/// The HTTP commands that only an operator may run; see {@link HttpAuthorizer}.
 enum ProtectedCommand {
     CLIENT_RULE("POST", null),
     SNAPSHOT("GET", "snap"),

@@ -170,8 +170,8 @@ record ServerFields(ServerStats stats) {
 
     // ---- connections
 
-    Fields connections() {
-        return withConnections(stats.connections(), ServerFields::full, new Fields());
+    Fields connections(boolean withIds) {
+        return withConnections(stats.connections(), row -> full(row, withIds), new Fields());
     }
 
     private static Fields brief(Connections.Row row) {
@@ -183,11 +183,13 @@ record ServerFields(ServerStats stats) {
                 .with("packets_sent", row.sent());
     }
 
-    private static Fields full(Connections.Row row) {
+    private static Fields full(Connections.Row row, boolean withId) {
         Fields fields = brief(row);
         if (!row.session().equals(SessionId.NONE)) {
-            fields.with("session_id", row.session().value())
-                    .with("last_operation", ConnectionLine.shortName(row.lastOp()))
+            if (withId) {
+                fields.with("session_id", row.session().value());
+            }
+            fields.with("last_operation", ConnectionLine.shortName(row.lastOp()))
                     .with("established", row.establishedMillis())
                     .with("session_timeout", row.timeoutMillis())
                     .with("last_cxid", row.lastXid())

@@ -45,7 +45,7 @@ final class TokenForm {
     static WebResponse answer(WebRequest request, String file) {
         String languages = request.header("accept-language");
         boolean chinese = languages != null && languages.startsWith("zh");
-        boolean wrong = request.parameters().containsKey("token");
+        boolean wrong = !request.parameters().getOrDefault("token", "").isEmpty();
         String page = chinese
                 ? PAGE.formatted("zh-CN", "此服务器的令牌：", "打开", wrong ? "令牌错误。" : "", "令牌在服务器上的这个文件中：", escaped(file))
                 : PAGE.formatted(

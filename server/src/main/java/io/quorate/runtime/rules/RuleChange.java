@@ -1,6 +1,7 @@
 package io.quorate.runtime.rules;
 
 import io.quorate.admin.LoadReport;
+import io.quorate.admin.Logins;
 import io.quorate.model.ControlCharacters;
 import io.quorate.replica.fairness.ClientNames;
 import io.quorate.replica.fairness.ClientRule;
@@ -81,6 +82,10 @@ public record RuleChange(String client, @Nullable Action action, Set<Action> rem
         }
         if (text.matches("(?s)digest:.*:.*")) {
             throw invalid("Name the client as digest:USER, without a password or hash.");
+        }
+        if (Logins.isHidden(text)) {
+            throw invalid(text + " stands for all logins whose names a server hides. To see the names, run quorate"
+                    + " clients on that server's host, or as the super user.");
         }
         String printable = ControlCharacters.escape(text);
         if (!text.matches("(?!ip:)[A-Za-z][^:]*:.*")

@@ -33,14 +33,16 @@ final class PrometheusTest {
     }
 
     static WebResponse scrape(Prometheus prometheus, Map<String, String> headers) {
-        return prometheus.answer(new WebRequest(
-                "GET",
-                "/metrics",
-                Map.of(),
-                headers,
-                InetAddress.getLoopbackAddress(),
-                null,
-                InputStream.nullInputStream()));
+        return prometheus.answer(
+                new WebRequest(
+                        "GET",
+                        "/metrics",
+                        Map.of(),
+                        headers,
+                        InetAddress.getLoopbackAddress(),
+                        null,
+                        InputStream.nullInputStream()),
+                Prometheus.Clients.NAMED);
     }
 
     private static List<String> lines(Prometheus prometheus) throws IOException {
@@ -57,8 +59,8 @@ final class PrometheusTest {
                 "GET", "/", Map.of(), Map.of(), InetAddress.getLoopbackAddress(), null, InputStream.nullInputStream());
         var named = new ByteArrayOutputStream();
         var unnamed = new ByteArrayOutputStream();
-        prometheus.answer(request).content().writeTo(named);
-        prometheus.answer(request, false).content().writeTo(unnamed);
+        prometheus.answer(request, Prometheus.Clients.NAMED).content().writeTo(named);
+        prometheus.answer(request, Prometheus.Clients.NONE).content().writeTo(unnamed);
 
         assertThat(named.toString(StandardCharsets.UTF_8))
                 .contains("top_client_requests_per_second{key=\"digest:app4\"} 2.5")

@@ -41,6 +41,10 @@ final class AdminPortsTest {
         servers.startServing(directory, settings + "admin.serverPort=" + port);
     }
 
+    private String bearer() throws IOException {
+        return "Authorization: Bearer " + AdminToken.read(directory.resolve("admin.token"));
+    }
+
     private String get(String path, String headers) throws IOException {
         return request("GET", path, headers);
     }
@@ -63,15 +67,15 @@ final class AdminPortsTest {
             assertThat(get(path, FOREIGN)).as(path).startsWith("HTTP/1.1 200");
         }
         for (String own : List.of("localhost:8080", "LOCALHOST", "127.0.0.1", "[::1]:8080", "zk1.localhost.")) {
-            assertThat(get("/commands/wchp", "Host: " + own)).as(own).startsWith("HTTP/1.1 200");
+            assertThat(get("/commands/stat", "Host: " + own)).as(own).startsWith("HTTP/1.1 200");
         }
-        assertThat(get("/commands/wchp", "Accept: */*")).startsWith("HTTP/1.1 200");
+        assertThat(get("/commands/stat", "Accept: */*")).startsWith("HTTP/1.1 200");
     }
 
     @Test
     void aPageOfAnotherSiteChangesNothing() throws Exception {
         start("");
-        assertThat(get("/commands/snapshot", "Host: localhost\r\nSec-Fetch-Site: cross-site\r\nAuthorization: ip"))
+        assertThat(get("/commands/snapshot", "Host: localhost\r\nSec-Fetch-Site: cross-site\r\n" + bearer()))
                 .startsWith("HTTP/1.1 403");
         String setMask = "/commands/stmk?traceMask=1";
         assertThat(get(setMask, "Host: localhost\r\nSec-Fetch-Site: cross-site"))
@@ -102,10 +106,10 @@ final class AdminPortsTest {
     void leaderChangeIsProtectedAndChecksItsParameter() throws Exception {
         start("");
         String path = "/commands/leader_change";
-        String allowed = "Host: localhost\r\nAuthorization: ip";
+        String allowed = "Host: localhost\r\n" + bearer();
         assertThat(get(path, allowed)).startsWith("HTTP/1.1 405");
         assertThat(request("POST", path, "Host: localhost")).startsWith("HTTP/1.1 401");
-        assertThat(request("POST", path, FOREIGN + "\r\nAuthorization: ip")).startsWith("HTTP/1.1 421");
+        assertThat(request("POST", path, FOREIGN + "\r\n" + bearer())).startsWith("HTTP/1.1 421");
         assertThat(request("POST", path, allowed)).startsWith("HTTP/1.1 400").contains("add ?server=ID");
         assertThat(request("POST", path + "?server=x", allowed))
                 .startsWith("HTTP/1.1 400")

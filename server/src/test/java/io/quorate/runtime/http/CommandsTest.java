@@ -16,7 +16,7 @@ final class CommandsTest {
 
     private static String answer(String name, Status status, Map<String, String> parameters) {
         Commands commands = new Commands(new FixedServerStats(status));
-        return commands.answer(commands.named(name), parameters);
+        return commands.answer(commands.named(name), new Command.Call(parameters, true));
     }
 
     @Test

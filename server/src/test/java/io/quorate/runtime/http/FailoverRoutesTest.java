@@ -65,6 +65,7 @@ final class FailoverRoutesTest {
     }
 
     private static String changeLeader(Member asked, Member wanted) throws IOException {
-        return asked.http("POST /commands/leader_change?server=" + wanted.id(), "Authorization: ip");
+        return asked.http(
+                "POST /commands/leader_change?server=" + wanted.id(), "Authorization: Bearer " + asked.token());
     }
 }

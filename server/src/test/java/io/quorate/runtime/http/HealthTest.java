@@ -11,7 +11,7 @@ final class HealthTest {
         Health health = new Health(new FixedServerStats(FixedServerStats.STANDALONE));
         assertThat(health.isAlive()).isTrue();
         assertThat(health.isReady()).isTrue();
-        assertThat(health.report(true)).contains("\"status\" : \"ok\"", "\"problems\" : [ ]");
+        assertThat(health.report(true, true)).contains("\"status\" : \"ok\"", "\"problems\" : [ ]");
     }
 
     @Test
@@ -19,7 +19,7 @@ final class HealthTest {
         Health health = new Health(new FixedServerStats(FixedServerStats.LOOKING));
         assertThat(health.isAlive()).isTrue();
         assertThat(health.isReady()).isFalse();
-        assertThat(health.report(true))
+        assertThat(health.report(true, true))
                 .contains("\"status\" : \"not serving\"", "this server is in the election phase.");
     }
 
@@ -28,12 +28,12 @@ final class HealthTest {
         Health health = new Health(new FixedServerStats(FixedServerStats.STANDALONE).stopping());
         assertThat(health.isAlive()).isTrue();
         assertThat(health.isReady()).isFalse();
-        assertThat(health.report(true)).contains("The server is stopping.");
+        assertThat(health.report(true, true)).contains("The server is stopping.");
     }
 
     @Test
     void withoutALeaderClientsCanOnlyRead() {
-        assertThat(new Health(new FixedServerStats(FixedServerStats.IN_THE_DARK)).report(true))
+        assertThat(new Health(new FixedServerStats(FixedServerStats.IN_THE_DARK)).report(true, true))
                 .contains("\"status\" : \"not serving\"", "There is no leader, so clients can only read.");
     }
 }

@@ -100,7 +100,11 @@ final class BackupUnderLoadTest extends OnTestbed {
         URLConnection snapshot = URI.create("http://127.0.0.1:" + member.adminPort() + "/commands/snapshot")
                 .toURL()
                 .openConnection();
-        snapshot.setRequestProperty("Authorization", "ip");
+        member.asOperator("/")
+                .build()
+                .headers()
+                .map()
+                .forEach((name, values) -> snapshot.setRequestProperty(name, values.getFirst()));
         Path file = testbed.directory().resolve("snapshot");
         try (InputStream in = snapshot.getInputStream()) {
             long _ = Files.copy(in, file, StandardCopyOption.REPLACE_EXISTING);

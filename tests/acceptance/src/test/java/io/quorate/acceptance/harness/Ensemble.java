@@ -218,10 +218,9 @@ public final class Ensemble implements AutoCloseable {
     /// Asks for a handover until `successor` leads. A leader refuses while the successor is not in sync.
     public static void handOverTo(Member successor) {
         Eventually.passes(successor + " takes over", () -> {
-            HttpResponse<String> response =
-                    Http.send(Http.request(successor.adminPort(), "/commands/leader_change?server=" + successor.id())
-                            .header("Authorization", "digest operator:secret")
-                            .POST(BodyPublishers.noBody()));
+            HttpResponse<String> response = Http.send(successor
+                    .asOperator("/commands/leader_change?server=" + successor.id())
+                    .POST(BodyPublishers.noBody()));
             assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
             assertThat(successor.mode()).contains(Mode.LEADER);
         });

@@ -9,6 +9,7 @@ import io.quorate.harness.ServerFiles;
 import io.quorate.harness.Srvr;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -385,6 +386,17 @@ public final class Member {
     /// The port of the HTTP admin server, if that is enabled.
     public int adminPort() {
         return adminPort;
+    }
+
+    /// A request as an operator. Quorate takes the token; ZooKeeper and earlier releases take any login while `/` is
+    /// open.
+    public HttpRequest.Builder asOperator(String path) throws IOException {
+        Path token = dataDirectory.resolve("admin.token");
+        HttpRequest.Builder request = Http.request(adminPort, path).header("Authorization", "digest operator:secret");
+        return Files.exists(token)
+                ? request.header(
+                        "Cookie", "quorate-token=" + Files.readString(token).strip())
+                : request;
     }
 
     /// Fetches a page from the HTTP admin server.

@@ -50,7 +50,10 @@ final class ClientRulesTest extends OnTestbed {
     }
 
     private static void change(Member member, String action) throws IOException {
-        assertThat(post(member, action, "operator")).isEqualTo(200);
+        String path = "/commands/client_rule?action=" + action + "&client=" + NOISY;
+        assertThat(Http.send(member.asOperator(path).POST(HttpRequest.BodyPublishers.noBody()))
+                        .statusCode())
+                .isEqualTo(200);
     }
 
     /// The counts of the rules in force, by action.
@@ -146,9 +149,7 @@ final class ClientRulesTest extends OnTestbed {
                 Flavor.QUORATE, Map.of("admin.enableServer", "true", "tickTime", "200", "minSessionTimeout", "3000"));
         StockClient next = login("operator", server);
         String limit = "/commands/client_rule?action=limit&rate=10&client=ip:127.0.0.1";
-        assertThat(Http.send(Http.request(server.adminPort(), limit)
-                                .header("Authorization", "digest operator:secret")
-                                .POST(HttpRequest.BodyPublishers.noBody()))
+        assertThat(Http.send(server.asOperator(limit).POST(HttpRequest.BodyPublishers.noBody()))
                         .statusCode())
                 .isEqualTo(200);
         // The first call loads the JSON parser. On a busy machine, that takes longer than the holder may be silent.

@@ -56,6 +56,9 @@ final class SnapshotCommandsTest extends OnTestbed {
     private static final byte[] DATA = {1};
     private static final String ALICE = "digest alice:wonder";
 
+    /// Stands for the headers of {@link Member#asOperator}.
+    private static final String OPERATOR = "operator";
+
     private final HttpClient http = testbed.closing(HttpClient.newHttpClient());
 
     private Member alone(Flavor flavor, String... more) {
@@ -71,7 +74,13 @@ final class SnapshotCommandsTest extends OnTestbed {
     private HttpResponse<byte[]> send(Member member, String command, String authorization, HttpRequest.Builder request)
             throws IOException, InterruptedException {
         request.uri(URI.create("http://127.0.0.1:" + member.adminPort() + "/commands/" + command));
-        if (!authorization.isEmpty()) {
+        if (authorization.equals(OPERATOR)) {
+            member.asOperator("/")
+                    .build()
+                    .headers()
+                    .map()
+                    .forEach((name, values) -> request.header(name, values.getFirst()));
+        } else if (!authorization.isEmpty()) {
             request.header("Authorization", authorization);
         }
         return http.send(request.build(), BodyHandlers.ofByteArray());
@@ -82,7 +91,7 @@ final class SnapshotCommandsTest extends OnTestbed {
     }
 
     private byte[] snapshot(Member member) throws Exception {
-        HttpResponse<byte[]> answer = snapshot(member, ALICE);
+        HttpResponse<byte[]> answer = snapshot(member, OPERATOR);
         assertThat(answer.statusCode()).as(text(answer)).isEqualTo(200);
         assertThat(answer.headers().firstValue("snapshot_size")).contains(Integer.toString(answer.body().length));
         assertThat(answer.headers().firstValue("last_zxid").orElseThrow()).startsWith("0x");
@@ -95,7 +104,7 @@ final class SnapshotCommandsTest extends OnTestbed {
     }
 
     private HttpResponse<byte[]> restore(Member member, byte[] snapshot) throws Exception {
-        return post(member, "restore", ALICE, snapshot);
+        return post(member, "restore", OPERATOR, snapshot);
     }
 
     private static String text(HttpResponse<byte[]> answer) {
@@ -215,7 +224,9 @@ final class SnapshotCommandsTest extends OnTestbed {
         assertThat(refused.statusCode()).isEqualTo(403);
         assertThat(text(refused)).contains("Not authorized");
         assertThat(snapshot(server, "ip").statusCode()).isEqualTo(403);
-        assertThat(restore(server, snapshot(server)).statusCode()).isEqualTo(200);
+        assertThat(post(server, "restore", ALICE, snapshot(server, ALICE).body())
+                        .statusCode())
+                .isEqualTo(200);
         assertThat(shed(server, "ip", "{\"percentage\": 100}").statusCode()).isEqualTo(403);
     }
 
@@ -224,14 +235,14 @@ final class SnapshotCommandsTest extends OnTestbed {
         Member server = alone(QUORATE);
         try (StockClient client = StockClient.connect(server)) {
             long session = client.zk().getSessionId();
-            assertThat(text(shed(server, "ip", "{\"percentage\": 0}"))).contains("\"connections_shed\" : 0,");
-            assertThat(text(shed(server, "ip", "{\"percentage\": 100}")))
+            assertThat(text(shed(server, OPERATOR, "{\"percentage\": 0}"))).contains("\"connections_shed\" : 0,");
+            assertThat(text(shed(server, OPERATOR, "{\"percentage\": 100}")))
                     .contains("\"connections_shed\" : 1,", "\"percentage_requested\" : 100,", "\"error\" : null");
             Eventually.holds("the client is back", () -> client.zk().exists("/zookeeper", false) != null);
             assertThat(client.zk().getSessionId()).isEqualTo(session);
         }
         for (String wrong : List.of("", "{}", "{", "{\"percentage\": 101}", "{\"percentage\": -1}", "[100]")) {
-            assertThat(shed(server, "ip", wrong).statusCode()).as(wrong).isEqualTo(400);
+            assertThat(shed(server, OPERATOR, wrong).statusCode()).as(wrong).isEqualTo(400);
         }
     }
 
@@ -243,14 +254,14 @@ final class SnapshotCommandsTest extends OnTestbed {
     void bothAreLimitedAndCanBeSwitchedOff() throws Exception {
         Member limited = alone(QUORATE, "admin.rateLimiterIntervalInMS", "300000");
         byte[] snapshot = snapshot(limited);
-        assertThat(snapshot(limited, ALICE).statusCode()).isEqualTo(429);
+        assertThat(snapshot(limited, OPERATOR).statusCode()).isEqualTo(429);
         assertThat(restore(limited, snapshot).statusCode()).isEqualTo(200);
         assertThat(restore(limited, snapshot).statusCode()).isEqualTo(429);
         assertThat(limited.page("/commands/monitor"))
                 .contains("\"snapshot_rate_limited_count\" : 1", "\"restore_rate_limited_count\" : 1");
 
         Member off = alone(QUORATE, "admin.snapshot.enabled", "false", "admin.restore.enabled", "false");
-        assertThat(snapshot(off, ALICE).statusCode()).isEqualTo(503);
+        assertThat(snapshot(off, OPERATOR).statusCode()).isEqualTo(503);
         assertThat(restore(off, snapshot).statusCode()).isEqualTo(503);
     }
 
@@ -288,7 +299,7 @@ final class SnapshotCommandsTest extends OnTestbed {
         assertRestored(ensemble);
 
         StockClient.createThrough(ensemble.leader(), "/lost");
-        HttpResponse<byte[]> forced = post(ensemble.leader(), "restore?force=true", ALICE, snapshot);
+        HttpResponse<byte[]> forced = post(ensemble.leader(), "restore?force=true", OPERATOR, snapshot);
         assertThat(forced.statusCode()).as(text(forced)).isEqualTo(200);
         assertRestored(ensemble);
     }

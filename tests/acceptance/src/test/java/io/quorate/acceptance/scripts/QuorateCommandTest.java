@@ -55,7 +55,7 @@ final class QuorateCommandTest extends OnTestbed {
         up.awaitOutput("Server 1 votes for itself and nobody answers.");
         up.awaitOutput("server 2 is LEADING, the others are FOLLOWING, and clients are served.");
         up.awaitOutput("Server 3 has a larger id than server 2, but a majority has already chosen");
-        up.awaitOutput("Console: http://127.0.0.1:" + (port + 5900) + "/console/\n");
+        up.awaitOutput("Console: http://127.0.0.1:" + (port + 5900) + "/console/?token=");
         Eventually.passes("status shows one leader and two followers", () -> {
             String table = testbed.quorate("status", "--server", servers).succeeded();
             assertThat(table.split("LEADING", -1)).hasSize(2);

@@ -59,8 +59,7 @@ final class ElectionCredentialsTest extends OnTestbed {
     }
 
     private static String moveLeader(Member asked, Member successor) throws IOException {
-        return Http.send(Http.request(asked.adminPort(), "/commands/leader_change?server=" + successor.id())
-                        .header("Authorization", "digest operator:secret")
+        return Http.send(asked.asOperator("/commands/leader_change?server=" + successor.id())
                         .POST(HttpRequest.BodyPublishers.noBody()))
                 .body();
     }

@@ -7,7 +7,6 @@ import io.quorate.acceptance.harness.ApacheReader;
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.EnsembleProxies;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Http;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.acceptance.harness.TreeImage;
@@ -111,14 +110,13 @@ final class Backups {
     }
 
     /// Takes a snapshot over HTTP.
-    byte[] snapshot(Member member) {
-        return send(Http.request(member.adminPort(), "/commands/snapshot"));
+    byte[] snapshot(Member member) throws IOException {
+        return send(member.asOperator("/commands/snapshot"));
     }
 
     /// Restores a snapshot over HTTP, for all servers, and deletes the files that it replaces.
     void restoreSnapshot(Member member, byte[] snapshot) throws IOException {
-        byte[] _ =
-                send(Http.request(member.adminPort(), "/commands/restore").POST(BodyPublishers.ofByteArray(snapshot)));
+        byte[] _ = send(member.asOperator("/commands/restore?force=true").POST(BodyPublishers.ofByteArray(snapshot)));
         servers.ensemble.awaitServing();
         for (Member each : servers.founders()) {
             Servers.remove(each.versionTwo(), "replaced-*");
@@ -126,7 +124,7 @@ final class Backups {
     }
 
     private static byte[] send(HttpRequest.Builder builder) {
-        HttpRequest request = builder.header("Authorization", "ip").build();
+        HttpRequest request = builder.build();
         return Eventually.yields(request + " succeeds", () -> {
             try (HttpClient http = HttpClient.newHttpClient()) {
                 HttpResponse<byte[]> response = http.send(request, BodyHandlers.ofByteArray());

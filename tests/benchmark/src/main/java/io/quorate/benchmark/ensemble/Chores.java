@@ -8,6 +8,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -51,10 +52,17 @@ final class Chores {
     private static void openPages(Server server, String path) throws IOException, InterruptedException {
         try (HttpClient http =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            // Releases before 0.7.0 have no token.
+            Path file = server.files.directory().resolve(EnsembleLayout.DATA).resolve("admin.token");
+            String token = Files.exists(file) ? Files.readString(file).strip() : "";
             for (String page : PAGES) {
                 URI uri = URI.create(EnsembleLayout.url(server.httpPort) + page.replace("%s", path));
                 HttpResponse<String> response = http.send(
-                        HttpRequest.newBuilder(uri).timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
+                        HttpRequest.newBuilder(uri)
+                                .header("Cookie", "quorate-token=" + token)
+                                .timeout(TIMEOUT)
+                                .build(),
+                        HttpResponse.BodyHandlers.ofString());
                 if (response.statusCode() != 200) {
                     throw new LoadFailure(uri + " replied " + response.statusCode() + ": " + response.body());
                 }

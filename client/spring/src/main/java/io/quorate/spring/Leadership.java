@@ -131,7 +131,7 @@ public sealed class Leadership implements SmartLifecycle, ApplicationContextAwar
 
         Campaign(ConfigurableApplicationContext application, CompletableFuture<Void> previous) {
             this.application = application;
-            this.jobs = new ScheduledJobs(application);
+            this.jobs = ScheduledJobs.of(application);
             this.previous = previous;
             thread.setDaemon(true);
         }

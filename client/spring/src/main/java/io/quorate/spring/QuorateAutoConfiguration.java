@@ -43,6 +43,11 @@ public final class QuorateAutoConfiguration {
     }
 
     @Bean
+    ScheduledJobs quorateScheduledJobs() {
+        return new ScheduledJobs();
+    }
+
+    @Bean
     ShutdownOrder quorateShutdownOrder(ConfigurableApplicationContext context) {
         return new ShutdownOrder(context);
     }

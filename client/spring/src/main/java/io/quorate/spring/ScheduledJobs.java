@@ -1,47 +1,135 @@
 package io.quorate.spring;
 
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.List;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.context.ApplicationContext;
-import org.springframework.scheduling.config.ScheduledTask;
-import org.springframework.scheduling.config.ScheduledTaskHolder;
-import org.springframework.scheduling.config.TaskExecutionOutcome;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.scheduling.SchedulingAwareRunnable;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.Trigger;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.util.ClassUtils;
 
-/// The `@Scheduled` methods of an application. At a shutdown, Spring itself does not wait for those on
-/// virtual threads or on the application's own executor.
-final class ScheduledJobs {
+/// The runs of an application's `@Scheduled` methods. At a shutdown, Spring itself does not wait for those on
+/// virtual threads or on the application's own executor. It also keeps only one state for each job, although the runs
+/// of a job can overlap.
+///
+/// As a bean of the starter, this is configured after the application's own configurers, which may set the scheduler.
+final class ScheduledJobs implements SchedulingConfigurer {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    private final Collection<ScheduledTaskHolder> holders;
+    private final Set<Object> runs = ConcurrentHashMap.newKeySet();
 
-    ScheduledJobs(ApplicationContext context) {
+    ScheduledJobs() {
         // Otherwise an older Spring would fail only when a leader has to stop.
-        if (!ClassUtils.isPresent(
-                "org.springframework.scheduling.config.TaskExecutionOutcome", ScheduledTask.class.getClassLoader())) {
+        if (!ClassUtils.hasMethod(ConfigurableApplicationContext.class, "isClosed")) {
             throw new IllegalStateException(
                     "Quorate's starter needs Spring Boot 3.4 or later, not " + SpringBootVersion.getVersion());
         }
-        holders =
-                context.getBeansOfType(ScheduledTaskHolder.class, false, false).values();
     }
 
-    /// Waits until each job has been seen idle, or until `condition` is false.
+    static ScheduledJobs of(ApplicationContext context) {
+        return context.getBeanProvider(ScheduledJobs.class).getIfAvailable(ScheduledJobs::new);
+    }
+
+    @Override
+    public void configureTasks(ScheduledTaskRegistrar registrar) {
+        TaskScheduler scheduler = registrar.getScheduler();
+        if (scheduler != null) {
+            registrar.setTaskScheduler(new TrackingScheduler(scheduler));
+        }
+    }
+
+    /// Waits until the runs that have begun so far have ended, or until `condition` is false.
     void awaitWhile(BooleanSupplier condition) {
-        List<ScheduledTask> busy = new ArrayList<>();
-        holders.forEach(holder -> busy.addAll(holder.getScheduledTasks()));
-        while (condition.getAsBoolean()) {
-            busy.removeIf(
-                    job -> job.getTask().getLastExecutionOutcome().status() != TaskExecutionOutcome.Status.STARTED);
-            if (busy.isEmpty()) {
-                return;
-            }
+        Set<Object> begun = new HashSet<>(runs);
+        while (!begun.isEmpty() && condition.getAsBoolean()) {
             LockSupport.parkNanos(POLL_NANOS);
+            begun.retainAll(runs);
+        }
+    }
+
+    private final class TrackedJob implements SchedulingAwareRunnable {
+        private final Runnable job;
+
+        TrackedJob(Runnable job) {
+            this.job = job;
+        }
+
+        @Override
+        public void run() {
+            Object run = new Object();
+            runs.add(run);
+            try {
+                job.run();
+            } finally {
+                runs.remove(run);
+            }
+        }
+
+        /// Selects the scheduler that `@Scheduled` names.
+        @Override
+        public @Nullable String getQualifier() {
+            return job instanceof SchedulingAwareRunnable aware ? aware.getQualifier() : null;
+        }
+
+        @Override
+        public String toString() {
+            return job.toString();
+        }
+    }
+
+    private final class TrackingScheduler implements TaskScheduler {
+        private final TaskScheduler scheduler;
+
+        TrackingScheduler(TaskScheduler scheduler) {
+            this.scheduler = scheduler;
+        }
+
+        @Override
+        public Clock getClock() {
+            return scheduler.getClock();
+        }
+
+        @Override
+        public @Nullable ScheduledFuture<?> schedule(Runnable job, Trigger trigger) {
+            return scheduler.schedule(new TrackedJob(job), trigger);
+        }
+
+        @Override
+        public ScheduledFuture<?> schedule(Runnable job, Instant start) {
+            return scheduler.schedule(new TrackedJob(job), start);
+        }
+
+        @Override
+        public ScheduledFuture<?> scheduleAtFixedRate(Runnable job, Instant start, Duration period) {
+            return scheduler.scheduleAtFixedRate(new TrackedJob(job), start, period);
+        }
+
+        @Override
+        public ScheduledFuture<?> scheduleAtFixedRate(Runnable job, Duration period) {
+            return scheduler.scheduleAtFixedRate(new TrackedJob(job), period);
+        }
+
+        @Override
+        public ScheduledFuture<?> scheduleWithFixedDelay(Runnable job, Instant start, Duration delay) {
+            return scheduler.scheduleWithFixedDelay(new TrackedJob(job), start, delay);
+        }
+
+        @Override
+        public ScheduledFuture<?> scheduleWithFixedDelay(Runnable job, Duration delay) {
+            return scheduler.scheduleWithFixedDelay(new TrackedJob(job), delay);
         }
     }
 }

@@ -54,7 +54,7 @@ final class ShutdownOrder implements SmartLifecycle, ApplicationListener<Context
 
     @Override
     public void start() {
-        jobs = new ScheduledJobs(context);
+        jobs = ScheduledJobs.of(context);
     }
 
     @Override

@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import net.javacrumbs.shedlock.core.LockConfiguration;
@@ -187,6 +188,42 @@ final class StarterTest {
                     Eventually.holds("the deregistration", () -> shops.get().isEmpty());
                     assertThat(leadership.isLeader()).isFalse();
                     assertThatThrownBy(() -> other.election("/leader").campaign("other", Duration.ofMillis(100)))
+                            .isInstanceOf(TimeoutException.class);
+                    job.mayEnd.countDown();
+                    closed.join();
+                    other.election("/leader")
+                            .campaign("other", Eventually.TIMEOUT)
+                            .close();
+                });
+    }
+
+    /// The first run goes on while later ones begin and end.
+    @EnableScheduling
+    static final class OverlappingJob {
+        final AtomicInteger runs = new AtomicInteger();
+        final CountDownLatch mayEnd = new CountDownLatch(1);
+
+        @Scheduled(fixedRate = 5)
+        void run() throws InterruptedException {
+            if (runs.incrementAndGet() == 1) {
+                mayEnd.await();
+            }
+        }
+    }
+
+    @Test
+    void aShutdownWaitsForARunThatItsSuccessorsHaveOvertaken() {
+        service.withConfiguration(AutoConfigurations.of(TaskSchedulingAutoConfiguration.class))
+                .withUserConfiguration(OverlappingJob.class)
+                .withPropertyValues("spring.threads.virtual.enabled=true")
+                .run(context -> {
+                    OverlappingJob job = context.getBean(OverlappingJob.class);
+                    awaitEvents("granted");
+                    Eventually.holds("later runs", () -> job.runs.get() > 2);
+
+                    var closed = CompletableFuture.runAsync(context::close);
+                    awaitEvents("granted", "resigned");
+                    assertThatThrownBy(() -> other.election("/leader").campaign("other", Duration.ofMillis(500)))
                             .isInstanceOf(TimeoutException.class);
                     job.mayEnd.countDown();
                     closed.join();

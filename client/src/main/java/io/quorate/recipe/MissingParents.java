@@ -8,20 +8,23 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /// Creates znodes in one txn with their missing parents: servers keep a container that has never had a child. Each
-/// attempt adds one more parent, so it needs no permission further up than necessary. The chroot is persistent.
+/// attempt adds one more parent, so it needs no permission further up than necessary.
+///
+/// Only the direct parent can be a container. The znodes above it belong to the application, which may give them data
+/// or an ACL later. The chroot is always persistent.
 final class MissingParents {
     private final Recipe<?> recipe;
     private final String parent;
-    private final boolean asContainers;
+    private final boolean isContainer;
     private final Consumer<RecipeFailure> onFailure;
 
     /// From the top down to `parent`.
     private final List<String> missing = new ArrayList<>(0);
 
-    MissingParents(Recipe<?> recipe, String parent, boolean asContainers, Consumer<RecipeFailure> onFailure) {
+    MissingParents(Recipe<?> recipe, String parent, boolean isContainer, Consumer<RecipeFailure> onFailure) {
         this.recipe = recipe;
         this.parent = parent;
-        this.asContainers = asContainers;
+        this.isContainer = isContainer;
         this.onFailure = onFailure;
     }
 
@@ -33,7 +36,7 @@ final class MissingParents {
     void create(List<Request> children, Consumer<Reply> onReply) {
         List<Request> all = new ArrayList<>();
         for (String path : missing) {
-            boolean container = asContainers && path.length() > recipe.link.chroot.length();
+            boolean container = isContainer && path.equals(parent) && path.length() > recipe.link.chroot.length();
             int flags = container ? Requests.CONTAINER : Requests.PERSISTENT;
             all.add(Requests.create(path, new byte[0], recipe.link.acl, flags));
         }

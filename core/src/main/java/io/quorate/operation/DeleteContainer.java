@@ -22,7 +22,8 @@ public final class DeleteContainer {
         if (znode.childCount() > 0) {
             return new Txn.Failed(ErrorCode.NOT_EMPTY);
         }
-        return znode.isContainer() || context.timeMillis() - znode.storedStat().mtime() > maxAgeMillis(znode, 0)
+        return (znode.isContainer() && !hasWrittenData(znode))
+                        || context.timeMillis() - znode.storedStat().mtime() > maxAgeMillis(znode, 0)
                 ? new Txn.Delete(OpCode.DELETE_CONTAINER, path)
                 : new Txn.Failed(ErrorCode.BAD_VERSION);
     }
@@ -34,10 +35,20 @@ public final class DeleteContainer {
         if (znode.childCount() > 0) {
             return Long.MAX_VALUE;
         }
+        if (znode.isContainer() && hasWrittenData(znode)) {
+            return Long.MAX_VALUE;
+        }
         if (znode.isContainer() && znode.storedStat().cversion() > 0) {
             return Long.MIN_VALUE;
         }
         long millis = znode.isTtl() ? znode.ttlMillis() : znode.isContainer() ? maxNeverUsedMillis : 0;
         return millis > 0 ? millis : Long.MAX_VALUE;
+    }
+
+    /// Recipes create the parents of their znodes as containers, and clients cannot tell a container from a persistent
+    /// znode. So data that is written later must not vanish with a lock, as it does in ZooKeeper.
+    private static boolean hasWrittenData(Znode znode) {
+        byte[] data = znode.data();
+        return znode.storedStat().version() != 0 && data != null && data.length > 0;
     }
 }

@@ -108,6 +108,22 @@ class ContainerCleanerTest {
     }
 
     @Test
+    void containerStaysWhileItHasDataThatWasWrittenLater() {
+        serve(100_000, 0);
+        createContainer("/config");
+        createChild("/config/lock");
+        client.send(new Request.SetData("/config", new byte[] {1}, -1));
+        delete("/config/lock");
+        pass(3 * ONE_SCAN);
+        assertThat(exists("/config")).isTrue();
+        assertThat(attempts()).isEmpty();
+
+        client.send(new Request.SetData("/config", new byte[0], -1));
+        pass(2 * ONE_SCAN);
+        assertThat(exists("/config")).isFalse();
+    }
+
+    @Test
     void unusedContainerIsDeletedAfterMaxNeverUsed() {
         serve(100_000, 3000);
         createContainer("/unused");

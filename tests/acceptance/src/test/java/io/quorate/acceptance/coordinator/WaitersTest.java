@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.quorate.acceptance.harness.Flavor;
+import io.quorate.acceptance.harness.Member;
 import io.quorate.client.Coordinator;
 import io.quorate.client.Failure;
 import io.quorate.client.Lease;
@@ -13,10 +15,13 @@ import io.quorate.client.ReadWriteLock;
 import io.quorate.client.RequestException;
 import io.quorate.client.ServiceInstance;
 import io.quorate.client.ThreadLock;
+import io.quorate.client.ZnodeValue;
+import io.quorate.client.Znodes;
 import io.quorate.harness.Eventually;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -256,6 +261,25 @@ final class WaitersTest extends OnBothServers {
         Lease lease = closing(connect().lock(path + "/order/1").acquire());
 
         assertThat(curator.checkExists().forPath(path).getCzxid()).isEqualTo(lease.fencingToken());
+    }
+
+    @Test
+    void aLockLeavesNoZnodeOfItsOwnButKeepsItsAncestorsAndWrittenData() throws Exception {
+        Member cleaning = TESTBED.standalone(Flavor.QUORATE, Map.of("znode.container.checkIntervalMs", "20"));
+        Coordinator coordinator = closing(builder(cleaning.address()).connect());
+        Znodes znodes = coordinator.znodes();
+        try (Lease lease = coordinator.lock("/app/report").acquire()) {
+            lease.guard().set("/app/report", ZnodeValue.of("written"));
+        }
+
+        // The second deletion shows that the server has checked all containers since the first.
+        for (String lock : List.of("/app/config/lock", "/app/other")) {
+            coordinator.lock(lock).acquire().close();
+            Eventually.holds(lock + " is deleted", () -> znodes.read(lock).isEmpty());
+        }
+
+        assertThat(znodes.list("/app")).containsExactly("config", "report");
+        assertThat(znodes.read("/app/report").map(ZnodeValue::text)).contains("written");
     }
 
     @Test

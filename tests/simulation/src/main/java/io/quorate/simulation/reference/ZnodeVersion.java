@@ -18,6 +18,11 @@ public record ZnodeVersion(
         this(path, data, acl, stat, children, Digests.of(path, data, stat));
     }
 
+    /// Whether it has data that a `setData` has written.
+    public boolean hasWrittenData() {
+        return stat.version() != 0 && data != null && data.length > 0;
+    }
+
     public boolean isContainer() {
         return stat.ephemeralOwner() == Txn.CONTAINER_OWNER;
     }

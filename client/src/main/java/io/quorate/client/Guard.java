@@ -1,7 +1,7 @@
 package io.quorate.client;
 
+import io.quorate.recipe.Change;
 import io.quorate.recipe.Contender;
-import io.quorate.recipe.GuardedRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -10,13 +10,10 @@ import java.util.function.Function;
 /// as each write, so no write of a former holder follows one of the next, however long a process was paused.
 ///
 /// It has the methods of {@link Znodes}, with the same promises. Those that take or return bytes are plain requests:
-/// they create no parents, and repeat a write whose reply is lost unless the znode shows it.
+/// they create no parents.
 ///
 /// All methods throw a {@link LeaseLostException} once the lease has ended,
 /// and a {@link RequestException} for an error of the servers, such as a missing znode or parent.
-///
-/// Keep no data in the znode of a lock itself, or in a parent that was created for it: these are containers, which
-/// the servers delete when they have no children.
 public final class Guard {
     private static final byte[] NO_DATA = new byte[0];
 
@@ -63,7 +60,8 @@ public final class Guard {
 
     /// The data of a znode, with all writes of earlier holders. Empty if there is no such znode.
     public Optional<byte[]> getData(String path) throws InterruptedException {
-        return request(GuardedRequest.Kind.GET_DATA, path, NO_DATA);
+        String znode = calls.outward(path);
+        return calls.await(calls.start(recipes -> recipes.guardedRead(holder, znode)), znode);
     }
 
     /// As {@link Znodes#create}: creates a znode with its parents.
@@ -75,22 +73,20 @@ public final class Guard {
 
     /// Creates a persistent znode below an existing parent.
     public void create(String path, byte[] data) throws InterruptedException {
-        request(GuardedRequest.Kind.CREATE, path, data.clone());
+        write(Change.Kind.CREATE, path, data.clone());
     }
 
     /// Replaces the data of an existing znode.
     public void setData(String path, byte[] data) throws InterruptedException {
-        request(GuardedRequest.Kind.SET_DATA, path, data.clone());
+        write(Change.Kind.SET, path, data.clone());
     }
 
     /// Deletes a znode that has no children.
     public void delete(String path) throws InterruptedException {
-        request(GuardedRequest.Kind.DELETE, path, NO_DATA);
+        write(Change.Kind.DELETE, path, NO_DATA);
     }
 
-    private Optional<byte[]> request(GuardedRequest.Kind kind, String path, byte[] data) throws InterruptedException {
-        String outward = calls.outward(path);
-        GuardedRequest request = calls.start(recipes -> recipes.guard(holder, kind, outward, data));
-        return calls.await(request, outward);
+    private void write(Change.Kind kind, String path, byte[] data) throws InterruptedException {
+        znodes.apply(new Change(kind, calls.outward(path), data, Client.ANY_VERSION));
     }
 }

@@ -55,8 +55,8 @@ public final class Transaction {
         return add(Kind.CHECK, path, NO_DATA, checked(version));
     }
 
-    /// Applies the changes; each call does so at most once. After a lost reply, it succeeds if all znodes are as it
-    /// would have left them, unless a change names a version.
+    /// Applies the changes; each call does so at most once. If a transaction has only `set` without a version,
+    /// it also succeeds after a lost reply if all znodes have its data.
     ///
     /// @throws RequestException with the path of the first change that is rejected, such as with `NODE_EXISTS`,
     ///     `NO_NODE` or `BAD_VERSION`; nothing is applied then. With `CONNECTION_LOSS` or `REQUEST_TIMEOUT`, the

@@ -48,14 +48,23 @@ final class ZnodeCalls {
 
     boolean create(String path, ZnodeValue value) throws InterruptedException {
         String znode = outward(path);
-        return readData(znode).isEmpty() && write(znode, null, value) != Outcome.CONFLICT;
+        return readData(znode).isEmpty() && write(znode, null, value);
     }
 
     void commit(List<Change> changes) throws InterruptedException {
-        String first = changes.get(0).path();
-        Outcome outcome = known(run(recipes -> recipes.commit(holder, changes), first), first);
-        if (outcome == Outcome.SAME_DATA && changes.stream().anyMatch(Change::hasVersion)) {
-            throw inDoubt(first, "the znodes have the new data, from this call or another");
+        checkApplied(
+                run(recipes -> recipes.commit(holder, changes), changes.get(0).path()), changes);
+    }
+
+    /// A holder's write that creates no parents.
+    void apply(Change change) throws InterruptedException {
+        Contender guarded = Objects.requireNonNull(holder);
+        checkApplied(run(recipes -> recipes.guardedWrite(guarded, change), change.path()), List.of(change));
+    }
+
+    private void checkApplied(Outcome outcome, List<Change> changes) {
+        if (outcome != Outcome.SAME_DATA || changes.stream().anyMatch(Change::isExclusive)) {
+            checkKnown(outcome, changes.get(0).path());
         }
     }
 
@@ -73,11 +82,7 @@ final class ZnodeCalls {
                 Optional<Response.Data> found = readData(znode);
                 Stat stat = found.map(Response.Data::stat).orElse(null);
                 ZnodeValue next = turn.run(() -> function.apply(found.map(ZnodeCalls::value)));
-                Outcome outcome = write(znode, stat, Objects.requireNonNull(next, "the new value"));
-                if (outcome == Outcome.SAME_DATA) {
-                    throw inDoubt(znode, "the znode has the new data, from this call or another");
-                }
-                if (outcome == Outcome.WRITTEN) {
+                if (write(znode, stat, Objects.requireNonNull(next, "the new value"))) {
                     return new ZnodeValue(next.bytes(), stat == null ? 0 : stat.version() + 1);
                 }
                 if (System.nanoTime() - warnNanos >= 0) {
@@ -115,16 +120,21 @@ final class ZnodeCalls {
         return run(recipes -> recipes.read(holder, znode, false), znode).map(Response.Data.class::cast);
     }
 
-    private Outcome write(String znode, @Nullable Stat expected, ZnodeValue value) throws InterruptedException {
+    /// @return false if another write came first
+    private boolean write(String znode, @Nullable Stat expected, ZnodeValue value) throws InterruptedException {
         byte[] data = value.bytes();
-        return known(run(recipes -> recipes.write(holder, znode, expected, data), znode), znode);
+        Outcome outcome = run(recipes -> recipes.write(holder, znode, expected, data), znode);
+        checkKnown(outcome, znode);
+        return outcome == Outcome.WRITTEN;
     }
 
-    private Outcome known(Outcome outcome, String znode) {
+    private void checkKnown(Outcome outcome, String znode) {
         if (outcome == Outcome.UNKNOWN) {
             throw inDoubt(znode, "later changes hide whether the write was applied");
         }
-        return outcome;
+        if (outcome == Outcome.SAME_DATA) {
+            throw inDoubt(znode, "the change was made, by this call or another");
+        }
     }
 
     private <T> T run(Function<Recipes, Recipe<T>> recipe, String znode) throws InterruptedException {

@@ -29,14 +29,11 @@ public final class Znodes {
         return calls.list(path);
     }
 
-    /// Creates a znode, unless it exists.
-    ///
-    /// After a lost reply, a znode with this data counts as created by this call. So if only one caller may
-    /// succeed, give each its own data.
+    /// Creates a znode, unless it exists. Of several callers, only one gets true.
     ///
     /// @return false if it exists
-    /// @throws RequestException with `CONNECTION_LOSS` if the reply was lost, and another client may have changed
-    ///     or deleted the znode since
+    /// @throws RequestException with `CONNECTION_LOSS` if the reply was lost, and the znode may be from this call.
+    ///     Even the same data is no proof: another client may have written it.
     public boolean create(String path, ZnodeValue value) throws InterruptedException {
         return calls.create(path, value);
     }
@@ -68,9 +65,9 @@ public final class Znodes {
     /// Deletes a znode and all below it, in several txns. The request timeout applies only while it makes no progress.
     /// After a lost connection it goes on, unless the znode was deleted and created again.
     ///
-    /// @return false if there was no such znode
+    /// @return false if there was no such znode, or another caller has deleted it first
     /// @throws RequestException if an ACL protects a znode, or another client keeps adding children. Some znodes
-    ///     may be deleted by then.
+    ///     may be deleted by then. With `CONNECTION_LOSS` if the znode is gone, but the last reply was lost.
     /// @throws IllegalArgumentException for `/`
     public boolean deleteTree(String path) throws InterruptedException {
         return calls.deleteTree(path);

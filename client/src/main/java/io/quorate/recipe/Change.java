@@ -13,6 +13,12 @@ public record Change(Kind kind, String path, byte[] data, int version) {
         CHECK
     }
 
+    /// Whether only one of several callers can succeed with this change. Its result is then no proof that a caller
+    /// has made it.
+    public boolean isExclusive() {
+        return kind != Kind.SET || hasVersion();
+    }
+
     public boolean hasVersion() {
         return version != Requests.ANY_VERSION;
     }

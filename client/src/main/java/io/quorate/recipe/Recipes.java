@@ -33,9 +33,13 @@ public final class Recipes {
         return LocalQueue.downgrade(writer, read);
     }
 
-    /// @param data ignored for a read and a delete
-    public GuardedRequest guard(Contender holder, GuardedRequest.Kind kind, String path, byte[] data) {
-        return started(new GuardedRequest(holder, kind, path, data), holder);
+    public GuardedRead guardedRead(Contender holder, String path) {
+        return started(new GuardedRead(holder, path), holder);
+    }
+
+    /// Applies one change, and creates no znode that it does not name.
+    public ZnodeTransaction guardedWrite(Contender holder, Change change) {
+        return started(new ZnodeTransaction(link, List.of(change), false), holder);
     }
 
     /// @param holderId unique for each acquisition
@@ -62,7 +66,7 @@ public final class Recipes {
 
     /// @param changes at least one
     public ZnodeTransaction commit(@Nullable Contender holder, List<Change> changes) {
-        return started(new ZnodeTransaction(link, changes), holder);
+        return started(new ZnodeTransaction(link, changes, true), holder);
     }
 
     public TreeDeletion deleteTree(@Nullable Contender holder, String path) {

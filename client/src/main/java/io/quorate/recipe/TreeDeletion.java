@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Deletes a znode and all below it, depth first. The result is false if it did not exist.
+/// Deletes a znode and all below it, depth first. The result is true only if this recipe has deleted the top,
+/// so for one of several callers.
 ///
 /// After a lost reply it goes on only if the top is still the same znode, so it spares a tree that was created again.
 public final class TreeDeletion extends Recipe<Boolean> {
@@ -28,6 +29,8 @@ public final class TreeDeletion extends Recipe<Boolean> {
 
     private @Nullable Stat top;
     private boolean isTopChecked;
+    private boolean hasDeletedTop;
+    private boolean mayHaveDeletedTop;
     private long deleted;
 
     TreeDeletion(Link link, String path) {
@@ -51,7 +54,7 @@ public final class TreeDeletion extends Recipe<Boolean> {
         } else if (!toList.isEmpty()) {
             list(toList.element());
         } else {
-            finishWith(true);
+            onTopGone();
         }
     }
 
@@ -66,14 +69,27 @@ public final class TreeDeletion extends Recipe<Boolean> {
             // Before any child, so that nothing is deleted if an ACL protects the top.
             toDelete.add(path);
         } else if (reply.isOk() || reply.is(ErrorCode.NO_NODE)) {
-            finishWith(top != null);
+            onTopGone();
         } else {
             failUnlessTemporary(reply, path);
         }
     }
 
+    private void onTopGone() {
+        if (mayHaveDeletedTop && !hasDeletedTop) {
+            finishWithFailure(new RecipeFailure(
+                    Reply.CONNECTION_LOSS, path, "the reply was lost, and this call or another has deleted the znode"));
+        } else {
+            finishWith(hasDeletedTop);
+        }
+    }
+
     private void delete(String znode) {
         send(Requests.delete(znode), reply -> {
+            if (znode.equals(path)) {
+                hasDeletedTop |= reply.isOk();
+                mayHaveDeletedTop |= reply.isTemporary();
+            }
             if (reply.isOk() || reply.is(ErrorCode.NO_NODE)) {
                 deleted++;
                 listings.remove(znode);

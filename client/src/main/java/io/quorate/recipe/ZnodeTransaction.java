@@ -24,6 +24,7 @@ public final class ZnodeTransaction extends Recipe<Outcome> {
     private static final int OPERATION_BYTES = 50;
 
     private final List<Change> changes;
+    private final boolean createsMissing;
 
     /// The znodes that the last survey has not found. All others are assumed to exist.
     private final Set<String> missing = new HashSet<>();
@@ -41,10 +42,13 @@ public final class ZnodeTransaction extends Recipe<Outcome> {
     private long zxidBefore;
     private long sessionsGivenUp;
 
-    ZnodeTransaction(Link link, List<Change> changes) {
+    /// @param createsMissing whether to create missing parents, and the missing znode of a `SET`
+    ZnodeTransaction(Link link, List<Change> changes, boolean createsMissing) {
         super(link, changes.get(0).path());
         this.changes = List.copyOf(changes);
-        needsSurvey = !changes.stream().allMatch(change -> link.recentWrites.has(change.path(), link.now()));
+        this.createsMissing = createsMissing;
+        needsSurvey = createsMissing
+                && !changes.stream().allMatch(change -> link.recentWrites.has(change.path(), link.now()));
     }
 
     @Override
@@ -113,8 +117,9 @@ public final class ZnodeTransaction extends Recipe<Outcome> {
             finishWith(Outcome.WRITTEN);
         } else if (reply.isTemporary()) {
             isInDoubt = true;
-        } else if ((reply.is(ErrorCode.NO_NODE) && (guessed.contains(index) || failed instanceof Request.Create))
-                || (reply.is(ErrorCode.NODE_EXISTS) && guessed.contains(index))) {
+        } else if (createsMissing
+                && ((reply.is(ErrorCode.NO_NODE) && (guessed.contains(index) || failed instanceof Request.Create))
+                        || (reply.is(ErrorCode.NODE_EXISTS) && guessed.contains(index)))) {
             needsSurvey = true;
         } else {
             failUnlessTemporary(reply, String.valueOf(failed.path()));
@@ -166,7 +171,7 @@ public final class ZnodeTransaction extends Recipe<Outcome> {
         lastSurvey = found;
         missing.clear();
         found.forEach((znode, reply) -> {
-            if (reply.is(ErrorCode.NO_NODE)) {
+            if (createsMissing && reply.is(ErrorCode.NO_NODE)) {
                 missing.add(znode);
             }
         });

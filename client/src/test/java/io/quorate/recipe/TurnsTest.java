@@ -48,7 +48,7 @@ final class TurnsTest implements Environment {
     @Test
     void notWhileAGuardedWriteMayStillArrive() {
         connect();
-        var _ = recipes.guard(first, GuardedRequest.Kind.SET_DATA, "/lost", new byte[0]);
+        var _ = recipes.guardedWrite(first, new Change(Change.Kind.SET, "/lost", new byte[0], -1));
         answer();
 
         assertThat(handOver()).isEqualTo(2 * FIRST_TOKEN);

@@ -59,14 +59,14 @@ final class FaultsTest extends OnBothServers {
     }
 
     @Test
-    void guardedWritesAndTheirLeaseSurviveLostReplies() throws Exception {
+    void guardedWritesAreAppliedOnceAndTheirLeaseSurvivesLostReplies() throws Exception {
         FaultyLink link = link();
         Lease lease = closing(connect(link).lock(path).acquire());
         Guard guard = lease.guard();
         String state = path + "-state";
 
         link.loseReplyTo(state);
-        guard.create(state, bytes("1"));
+        assertRejected(Failure.CONNECTION_LOSS, () -> guard.create(state, bytes("1")));
         link.awaitLoss();
         link.loseReplyTo(state);
         guard.setData(state, bytes("2"));
@@ -75,7 +75,7 @@ final class FaultsTest extends OnBothServers {
         assertThat(guard.getData(state)).contains(bytes("2"));
         link.awaitLoss();
         link.loseReplyTo(state);
-        guard.delete(state);
+        assertRejected(Failure.CONNECTION_LOSS, () -> guard.delete(state));
         link.awaitLoss();
 
         assertThat(guard.getData(state)).isEmpty();

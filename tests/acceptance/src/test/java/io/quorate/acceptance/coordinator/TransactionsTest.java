@@ -119,7 +119,7 @@ final class TransactionsTest extends OnBothServers {
                 .commit();
 
         link.loseReplyTo(FIRST.text());
-        guard.transaction().set("/a", FIRST).delete("/b").commit();
+        guard.transaction().set("/a", FIRST).set("/b", FIRST).commit();
         link.loseReplyTo(SECOND.text());
         guard.setData("/a", SECOND.bytes());
         link.loseReplyTo(FIRST.text());

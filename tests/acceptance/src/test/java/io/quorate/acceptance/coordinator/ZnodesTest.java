@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.quorate.client.Coordinator;
 import io.quorate.client.Failure;
+import io.quorate.client.Guard;
 import io.quorate.client.RequestException;
 import io.quorate.client.ZnodeValue;
 import io.quorate.client.Znodes;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.ZooDefs;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -69,7 +72,7 @@ final class ZnodesTest extends OnBothServers {
         Znodes znodes = connect(link).znodes();
 
         link.loseReplyTo(FIRST.text());
-        assertThat(znodes.create(path, FIRST)).isTrue();
+        assertRejected(Failure.CONNECTION_LOSS, () -> znodes.create(path, FIRST));
         link.loseReplyTo(SECOND.text());
         znodes.set(path, SECOND);
         link.loseReplyTo(SECOND.text());
@@ -77,6 +80,52 @@ final class ZnodesTest extends OnBothServers {
 
         assertThat(curator.getData().forPath(path)).isEqualTo(bytes("second-data+"));
         assertThat(curator.checkExists().forPath(path).getVersion()).isEqualTo(2);
+    }
+
+    @Test
+    void aCallerWhoseRequestIsLostDoesNotWinWhatAnotherHasClaimed() throws Exception {
+        FaultyLink link = link();
+        Coordinator coordinator = connect(link);
+        Znodes znodes = coordinator.znodes();
+        Guard guard = closing(coordinator.lock(path + "-lock").acquire()).guard();
+        Znodes other = connect().znodes();
+        Runnable create = () -> assertThat(
+                        Pending.of(() -> other.create(path, FIRST)).result().join())
+                .isTrue();
+        Runnable delete = () -> assertThat(
+                        Pending.of(() -> other.deleteTree(path)).result().join())
+                .isTrue();
+        // Of the requests that name the znode, only a delete has "any version" behind its path.
+        String deleteRequest = path + "\u00ff";
+        List<ThrowingCallable> creates = List.of(
+                () -> znodes.create(path, FIRST),
+                () -> znodes.transaction().create(path, FIRST).commit(),
+                () -> guard.create(path, FIRST.bytes()));
+        List<ThrowingCallable> deletes = List.of(
+                () -> znodes.deleteTree(path),
+                () -> znodes.transaction().delete(path).commit(),
+                () -> guard.delete(path));
+
+        for (int i = 0; i < creates.size(); i++) {
+            link.loseRequest(FIRST.text(), create);
+            assertRejected(Failure.CONNECTION_LOSS, creates.get(i));
+            link.loseRequest(deleteRequest, delete);
+            assertRejected(Failure.CONNECTION_LOSS, deletes.get(i));
+        }
+    }
+
+    @Test
+    void ofTwoCallersThatDeleteATreeOnlyOneIsToldSo() throws Exception {
+        List<Znodes> clients = List.of(connect().znodes(), connect().znodes());
+        for (int round = 0; round < 20; round++) {
+            clients.getFirst().set(path + "/child", FIRST);
+
+            var deletions = clients.stream()
+                    .map(client -> Pending.of(() -> client.deleteTree(path)))
+                    .toList();
+
+            assertThat(deletions).map(deletion -> deletion.result().join()).containsExactlyInAnyOrder(true, false);
+        }
     }
 
     @Test

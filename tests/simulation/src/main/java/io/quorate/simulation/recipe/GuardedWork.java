@@ -1,11 +1,14 @@
 package io.quorate.simulation.recipe;
 
-import io.quorate.recipe.GuardedRequest;
+import io.quorate.recipe.Change;
+import io.quorate.recipe.Recipe;
 import io.quorate.recipe.RecipeFailure;
+import io.quorate.recipe.ZnodeWrite.Outcome;
 import io.quorate.simulation.report.Guarantee;
 import io.quorate.tree.Znode;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// What a holder does with its guard, one request at a time: it reads the lock's counter, and unless the lease is
@@ -17,8 +20,8 @@ final class GuardedWork {
     private final ClientProcess process;
     private final String counter;
 
-    private @Nullable GuardedRequest request;
-    private Consumer<Optional<byte[]>> onResult = _ -> {};
+    private @Nullable Recipe<?> request;
+    private Runnable onResult = () -> {};
     private int acknowledgedWrites;
 
     GuardedWork(Stage stage, LeaseChecker leases, Attempt lease) {
@@ -31,7 +34,7 @@ final class GuardedWork {
 
     /// Goes on until a request fails, so also for a moment after the end of the lease.
     void start() {
-        send(GuardedRequest.Kind.GET_DATA, counter, 0, this::onCounter);
+        send(() -> lease.client.recipes.guardedRead(lease.contender, counter), this::onCounter);
     }
 
     private void onCounter(Optional<byte[]> data) {
@@ -47,26 +50,25 @@ final class GuardedWork {
             later(this::start);
         } else if (process.random().nextInt(3) == 0) {
             String scratch = Locks.scratch(lease);
-            write(
-                    GuardedRequest.Kind.CREATE,
-                    scratch,
-                    1,
-                    () -> write(GuardedRequest.Kind.DELETE, scratch, 0, this::start));
+            write(Change.Kind.CREATE, scratch, 1, () -> write(Change.Kind.DELETE, scratch, 0, this::start));
         } else {
-            write(
-                    data.isEmpty() ? GuardedRequest.Kind.CREATE : GuardedRequest.Kind.SET_DATA,
-                    counter,
-                    number + 1,
-                    this::start);
+            write(data.isEmpty() ? Change.Kind.CREATE : Change.Kind.SET, counter, number + 1, this::start);
         }
     }
 
-    private void write(GuardedRequest.Kind kind, String path, long number, Runnable next) {
-        later(() -> send(kind, path, number, _ -> {
+    private void write(Change.Kind kind, String path, long number, Runnable next) {
+        var change = new Change(kind, path, GuardChecker.data(number, lease), -1);
+        later(() -> send(() -> lease.client.recipes.guardedWrite(lease.contender, change), outcome -> {
+            if (outcome == Outcome.UNKNOWN) {
+                if (lease.client.lostReplies() == 0) {
+                    throw Guarantee.R_GUARD.violation("%s of %s by %s is in doubt without a fault", kind, path, lease);
+                }
+                return;
+            }
             if (lease.writes != ++acknowledgedWrites) {
                 throw Guarantee.R_GUARD.violation("%s of %s by %s succeeds, but is not committed", kind, path, lease);
             }
-            if (kind == GuardedRequest.Kind.SET_DATA && lease.lostRepliesAtWrite < lease.client.lostReplies()) {
+            if (kind == Change.Kind.SET && lease.lostRepliesAtWrite < lease.client.lostReplies()) {
                 stage.count(Situation.GUARDED_WRITE_RECOGNIZED_AFTER_A_LOST_REPLY);
             }
             next.run();
@@ -77,18 +79,19 @@ final class GuardedWork {
         process.schedule(stage.timeouts(process.random(), 0, process.random().nextBoolean() ? 0.01 : 0.5), step);
     }
 
-    private void send(GuardedRequest.Kind kind, String path, long number, Consumer<Optional<byte[]>> next) {
+    private <T> void send(Supplier<Recipe<T>> start, Consumer<T> next) {
         boolean wasValid = lease.isValid();
-        request = lease.client.recipes.guard(lease.contender, kind, path, GuardChecker.data(number, lease));
-        onResult = next;
-        if (!wasValid && !request.result().isCompletedExceptionally()) {
+        Recipe<T> started = start.get();
+        request = started;
+        onResult = () -> next.accept(started.result().resultNow());
+        if (!wasValid && !started.result().isCompletedExceptionally()) {
             throw Guarantee.R_GUARD.violation("%s has ended, but its guard accepts a request", lease);
         }
     }
 
     /// Called after each step of the process.
     void poll() {
-        GuardedRequest pending = request;
+        Recipe<?> pending = request;
         if (pending == null) {
             return;
         }
@@ -100,7 +103,7 @@ final class GuardedWork {
         }
         request = null;
         if (!pending.result().isCompletedExceptionally()) {
-            onResult.accept(pending.result().resultNow());
+            onResult.run();
         } else if (pending.result().exceptionNow() instanceof RecipeFailure failure
                 && failure.code() == RecipeFailure.LEASE_ENDED
                 && !lease.holds()) {

@@ -3,6 +3,8 @@ package io.quorate.simulation.recipe;
 import io.quorate.model.Stat;
 import io.quorate.protocol.client.Response;
 import io.quorate.recipe.Recipe;
+import io.quorate.recipe.RecipeFailure;
+import io.quorate.recipe.Reply;
 import io.quorate.recipe.ZnodeWrite;
 import io.quorate.simulation.report.Guarantee;
 import io.quorate.tree.Znode;
@@ -42,7 +44,7 @@ final class PlainWriter {
                 return;
             }
             if (random.nextInt(3) == 0) {
-                await(client.recipes.deleteTree(null, random.nextInt(4) == 0 ? PARENT : PATH), _ -> rest());
+                delete(random.nextInt(4) == 0 ? PARENT : PATH);
             } else {
                 await(
                         client.recipes.read(null, PATH, false),
@@ -50,6 +52,22 @@ final class PlainWriter {
                                 found.map(data -> ((Response.Data) data).stat()).orElse(null)));
             }
         });
+    }
+
+    /// A deletion may stay in doubt, but only after a lost reply.
+    private void delete(String path) {
+        int lostReplies = client.lostReplies();
+        Recipe<Boolean> deletion = client.recipes.deleteTree(null, path);
+        pending = deletion;
+        onDone = () -> {
+            if (!(deletion.result().isCompletedExceptionally()
+                    && deletion.result().exceptionNow() instanceof RecipeFailure failure
+                    && failure.code() == Reply.CONNECTION_LOSS
+                    && client.lostReplies() > lostReplies)) {
+                var _ = Application.resultOf("a deletion by " + client.process, deletion.result());
+            }
+            rest();
+        };
     }
 
     private void write(@Nullable Stat expected) {

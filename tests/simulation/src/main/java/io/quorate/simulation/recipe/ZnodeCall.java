@@ -3,6 +3,7 @@ package io.quorate.simulation.recipe;
 import io.quorate.protocol.client.Response;
 import io.quorate.recipe.Change;
 import io.quorate.recipe.RecipeFailure;
+import io.quorate.recipe.Reply;
 import io.quorate.recipe.ZnodeWrite.Outcome;
 import io.quorate.simulation.report.Guarantee;
 import io.quorate.simulation.report.InvariantViolation;
@@ -39,6 +40,7 @@ final class ZnodeCall {
     private final List<Subtree> states = new ArrayList<>();
 
     private int txns;
+    private boolean hasDeletedTop;
 
     /// Whether the caller was told that nothing was applied.
     private boolean isRejected;
@@ -72,6 +74,7 @@ final class ZnodeCall {
             throw violation("is applied after it has failed");
         }
         if (kind == Kind.DELETE_TREE) {
+            hasDeletedTop |= before.get(path) != null && after.get(path) == null;
             before.znodes().forEach((znode, value) -> {
                 if (!Subtree.contains(path, znode) && !value.equals(after.get(znode))) {
                     throw violation("changes " + znode);
@@ -101,7 +104,10 @@ final class ZnodeCall {
         boolean isTrue = switch (kind) {
             case COMMIT, WRITE -> isTrue((Outcome) result);
             case READ, LIST -> wasOnce(state -> isIn(state, ((Optional<?>) result).orElse(null)));
-            case DELETE_TREE -> (Boolean) result ? wasDeleted() : txns == 0 && wasOnce(one -> one.get(path) == null);
+            case DELETE_TREE ->
+                (Boolean) result
+                        ? hasDeletedTop
+                        : !hasDeletedTop && (wasDeleted() || wasOnce(one -> one.get(path) == null));
         };
         if (!isTrue) {
             throw violation("wrongly ends with " + result);
@@ -168,6 +174,10 @@ final class ZnodeCall {
             // Only the message warns that a write may have been carried out.
             isRejected = failure.getMessage() == null && !changes.isEmpty();
             stage.count(Situation.GUARDED_REQUEST_ENDED_WITH_ITS_LEASE);
+        } else if (kind == Kind.DELETE_TREE && failure.code() == Reply.CONNECTION_LOSS) {
+            if (!hasLostAReply() || !wasDeleted()) {
+                throw violation("is wrongly in doubt");
+            }
         } else {
             Subtree.Rejection told = new Subtree.Rejection(failure.code(), failure.path());
             if (!wasOnce(state -> told.equals(rejection(state)))) {

@@ -40,6 +40,9 @@ final class Writes {
         if (!asksForSession && !byServer && !mayWrite(request)) {
             return new Txn.Failed(ErrorCode.SESSION_EXPIRED);
         }
+        if (TxnSizeLimit.isExceededByLogins(request, requester.identities())) {
+            return new Txn.Failed(ErrorCode.MARSHALLING_ERROR);
+        }
         Txn txn = switch (request) {
             case Request.Multi multi -> multi(multi);
             case Request.Check _, Request.CheckNotExists _, Request.CheckStat _ ->
@@ -122,6 +125,9 @@ final class Writes {
             parts.forEach(application::apply);
             members.add(parts);
         }
+        if (TxnSizeLimit.isExceededBySubtrees(members)) {
+            return new Txn.Failed(ErrorCode.MARSHALLING_ERROR);
+        }
         List<Txn> txns = new ArrayList<>();
         for (List<Txn> parts : members) {
             txns.addAll(failed ? List.of(parts.getLast()) : parts);
@@ -154,7 +160,7 @@ final class Writes {
         if (parent == null) {
             return new Txn.Failed(ErrorCode.NO_NODE);
         }
-        if (!Permissions.allow(parent.acl(), Acl.DELETE, requester.identities())) {
+        if (!Permissions.allowChild(parent.acl(), path, Acl.DELETE, requester.identities())) {
             return new Txn.Failed(ErrorCode.NO_AUTH);
         }
         ZnodeVersion znode = tentative.find(path);

@@ -77,6 +77,8 @@ use_installation() {
       --) break ;;
       --config=*) config=${word#*=} ;;
       --server | --server=* | -server | -s?*:*) has_option=yes ;;
+      # The other commands also take -sHOST and -qs HOST.
+      -s?* | -[a-z]s*) [ "$1" = shell ] || has_option=yes ;;
     esac
     previous=$word
   done

@@ -22,7 +22,8 @@ public final class ServerOption {
         try {
             return ConnectString.parse(text);
         } catch (IllegalArgumentException e) {
-            throw new CommandException("--server: " + e.getMessage() + ".");
+            throw new CommandException(
+                    (text.equals(System.getenv(VARIABLE)) ? VARIABLE : "--server") + ": " + e.getMessage() + ".");
         }
     }
 }

@@ -233,7 +233,7 @@ public record Discovery(List<FoundServer> servers, @Nullable EnsembleConfig conf
     ///
     /// @param outlastsRestarts whether the session needs the other members even if the first server serves now
     public static String connectString(EnsembleTarget target, boolean outlastsRestarts) throws InterruptedException {
-        String first = target.forSession();
+        String first = target.text();
         if (target.servers() != null
                 || (!outlastsRestarts
                         && RunningServer.askBriefly(
@@ -243,9 +243,7 @@ public record Discovery(List<FoundServer> servers, @Nullable EnsembleConfig conf
                                 .isServing())) {
             return first;
         }
-        boolean isInstalled = target.addresses().equals(ServerOption.parse(first));
-        EnsembleTarget start = isInstalled ? target : new EnsembleTarget(first, null, target.client(), target.auth());
-        return of(start).withinReach().addresses().stream()
+        return of(target).withinReach().addresses().stream()
                 .map(ServerAddress::toString)
                 .collect(Collectors.joining(","));
     }

@@ -6,7 +6,6 @@ import io.quorate.command.ClientConfiguration;
 import io.quorate.command.CommandException;
 import io.quorate.command.ServerOption;
 import io.quorate.probe.Hosts;
-import io.quorate.probe.Probe;
 import io.quorate.probe.RunningServer;
 import io.quorate.probe.ServerEntry;
 import io.quorate.runtime.configuration.ServerConfig;
@@ -75,34 +74,8 @@ public record EnsembleTarget(
         return connectString().servers();
     }
 
-    /// For `shell` and `lock`. Their scripts rely on the default, so a server there comes before the installation.
-    public String forSession() {
-        if (servers != null
-                || configOption != null
-                || Installation.serverConfig().isEmpty()) {
-            return text();
-        }
-        return !client.usesTls() && isDefaultOpen() ? ServerOption.DEFAULT : text();
-    }
-
-    /// The installation's server, if {@link #forSession} passes it over although it runs on another port.
-    public Optional<ServerAddress> passedOver() {
-        if (servers != null || configOption != null || !forSession().equals(ServerOption.DEFAULT)) {
-            return Optional.empty();
-        }
-        return configured()
-                .flatMap(this::addressOf)
-                .filter(own -> own.port() != ServerAddress.DEFAULT_PORT
-                        && Probe.whyClosed(own.host(), own.port(), TIMEOUT_MILLIS)
-                                .isEmpty());
-    }
-
-    private static boolean isDefaultOpen() {
-        return Probe.whyClosed("localhost", ServerAddress.DEFAULT_PORT, TIMEOUT_MILLIS)
-                .isEmpty();
-    }
-
-    private String text() {
+    /// The connect string as it was given, or the address of the configured server.
+    public String text() {
         return servers != null
                 ? servers
                 : configured()
@@ -111,9 +84,10 @@ public record EnsembleTarget(
                         .orElseGet(EnsembleTarget::usualServer);
     }
 
+    /// Only without an installation: a server at the default address may be another's, and would get its login.
     private static String usualServer() {
         Optional<Path> unreadable = Installation.zooCfg().filter(file -> !Files.isReadable(file));
-        if (unreadable.isPresent() && !isDefaultOpen()) {
+        if (unreadable.isPresent()) {
             throw new CommandException("This user may not read " + unreadable.get()
                     + ". Run the command as the server's user, or give --server HOST:PORT.");
         }
@@ -160,10 +134,7 @@ public record EnsembleTarget(
         if (port.matches("[1-9]\\d{0,4}")) {
             return Optional.of(LocalConfigs.address(host.replaceAll("[\\[\\]]", ""), Integer.parseInt(port)));
         }
-        if (configOption != null) {
-            throw new CommandException(
-                    "Cannot use " + configOption + ": " + server.configError().orElse("it names no client port"));
-        }
-        return Optional.empty();
+        throw new CommandException(
+                "Cannot use " + server.name() + ": " + server.configError().orElse("it names no client port"));
     }
 }

@@ -29,6 +29,9 @@ record CommandMarks(String id, long limit) {
     private static final Pattern NO_HARD_LIMIT = Pattern.compile("Max file locks +\\S+ +unlimited");
     private static final String SCRIPT = Resources.text(CommandMarks.class, "processes.sh");
 
+    /// The script is in the environment, so that `pkill -9 -f quorate` does not kill the watchdog with this JVM.
+    private static final String RUN = "eval \"$SCRIPT\"";
+
     static CommandMarks random() {
         return new CommandMarks(
                 UUID.randomUUID().toString(), ThreadLocalRandom.current().nextLong(MIN_LIMIT, MAX_LIMIT));
@@ -70,7 +73,7 @@ record CommandMarks(String id, long limit) {
     ///
     /// @param withDaemons whether processes with a session of their own count
     List<ProcessHandle> find(List<ProcessHandle> known, boolean withDaemons) throws IOException {
-        List<String> words = new ArrayList<>(List.of("bash", "-c", SCRIPT, "quorate-lock", "list"));
+        List<String> words = new ArrayList<>(List.of("bash", "-c", RUN, "bash", "list"));
         words.addAll(pids(known));
         Process search = start(words);
         search.getOutputStream().close();
@@ -99,7 +102,7 @@ record CommandMarks(String id, long limit) {
     /// In a session of its own if possible, so that it survives a STOP or KILL for the process group of this JVM.
     Process startWatchdog() throws IOException {
         List<String> words = new ArrayList<>(isProgram("setsid") ? List.of("setsid") : List.of());
-        words.addAll(List.of("bash", "-c", SCRIPT, "quorate-lock", "watch"));
+        words.addAll(List.of("bash", "-c", RUN, "bash", "watch"));
         return start(words);
     }
 
@@ -110,6 +113,7 @@ record CommandMarks(String id, long limit) {
         ProcessBuilder builder = new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.DISCARD);
         // Variables such as BASH_ENV and SHELLOPTS would change the script.
         builder.environment().keySet().retainAll(List.of("PATH"));
+        builder.environment().put("SCRIPT", SCRIPT);
         Process process = builder.start();
         // As an argument, the id would mark the script itself in the output of ps.
         OutputStream input = process.getOutputStream();

@@ -14,6 +14,7 @@ import io.quorate.command.Subcommand;
 import io.quorate.ensemble.Discovery;
 import io.quorate.installation.EnsembleOptions;
 import io.quorate.installation.EnsembleTarget;
+import io.quorate.model.ShellWord;
 import io.quorate.shell.format.FailureText;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,8 +38,7 @@ import picocli.CommandLine.Parameters;
             "Runs a command while holding a lock, so that it runs on one machine at a time.",
             "It waits for the lock, releases it when the command ends, and stops the command if the lock is lost."
                     + " When the machine dies, the next one takes over after the session timeout.",
-            "Programs that use the locks of Curator or kazoo at the same path are excluded, too.",
-            "Without --server, --config or QUORATE_SERVER, a server at localhost:2181 comes before this installation's."
+            "Programs that use the locks of Curator or kazoo at the same path are excluded, too."
         },
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
@@ -112,10 +113,7 @@ public final class LockCommand extends Subcommand {
         if (wrong != null) {
             return fail(INVALID, wrong);
         }
-        target.passedOver()
-                .ifPresent(own ->
-                        warn("Taking the lock at " + ServerOption.DEFAULT + ", not at this installation's server " + own
-                                + ". Give --server, so that all machines use the same ensemble."));
+
         ClientSettings settings = configuration
                 .sessions()
                 .apply(ClientSettings.of(ServerOption.connectString(Discovery.connectString(target, true)))
@@ -132,7 +130,8 @@ public final class LockCommand extends Subcommand {
     private @Nullable String wrong() {
         List<String> arguments = commandLine().getParseResult().originalArgs();
         if (arguments.size() - arguments.indexOf("--") - 1 != command.size()) {
-            return "Write -- before the command: quorate lock " + path + " -- " + String.join(" ", command);
+            return "Write -- before the command: quorate lock " + ShellWord.quoted(path) + " -- "
+                    + command.stream().map(ShellWord::quoted).collect(Collectors.joining(" "));
         }
         if (waitSeconds != null && noWait) {
             return "Use either --wait or --no-wait.";

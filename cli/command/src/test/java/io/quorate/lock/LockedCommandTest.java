@@ -270,6 +270,11 @@ final class LockedCommandTest extends AtApacheServer {
     void theCommandAndItsWorkersEndBeforeTheSessionOfAKilledOwner() throws Exception {
         Process owner = lockInAProcess(STUBBORN);
         List<ProcessHandle> processes = processes(owner, 3);
+        // As `pkill -9 -f quorate` does. The owner is stopped, so that it starts no new watchdog meanwhile.
+        signal("STOP", owner);
+        owner.children()
+                .filter(child -> child.info().commandLine().orElse("").contains("quorate"))
+                .forEach(ProcessHandle::destroyForcibly);
         signal("KILL", owner);
         theNextOwnerFindsNoneOf(processes);
     }
@@ -349,6 +354,7 @@ final class LockedCommandTest extends AtApacheServer {
     @Test
     void invalidArgumentsAreExplained() {
         assertThat(refused("/a", "ls", "/")).isEqualTo("Write -- before the command: quorate lock /a -- ls /");
+        assertThat(refused("/a b", "sh", "x y")).endsWith("quorate lock '/a b' -- sh 'x y'");
         assertThat(refused("a", "--", "ls"))
                 .isEqualTo("'a' is not the path of a znode: Path must start with / character.");
         assertThat(refused("/", "--", "ls")).startsWith("/ cannot be a lock");

@@ -13,6 +13,9 @@ import io.quorate.harness.Command;
 import io.quorate.harness.Command.Outcome;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -143,6 +146,37 @@ final class OneAddressTest extends OnTestbed {
         deleteAZnode("127.0.0.1:" + port);
 
         assertAll(COMMANDS.stream().map(row -> check(row, way)));
+    }
+
+    /// For these commands, `localhost` is a loopback address that only this test uses, so its port 2181 is free.
+    @Test
+    void theInstallationsServerComesBeforeAnotherAtTheDefaultAddress() throws Exception {
+        Member own = testbed.standalone(Flavor.QUORATE, Map.of());
+        String localhost = "127.21.%d.%d".formatted(own.clientPort() >> 8, own.clientPort() & 0xff);
+        Path hosts = Files.writeString(testbed.directory().resolve("hosts"), localhost + " localhost\n");
+        Path conf = Files.createDirectory(testbed.directory().resolve("conf"));
+        Files.writeString(
+                conf.resolve("zoo.cfg"),
+                "dataDir=%s\nclientPortAddress=127.0.0.1\nclientPort=%d\n"
+                        .formatted(own.dataDirectory(), own.clientPort()));
+        Files.writeString(conf.resolve("java.env"), "QUORATE_AUTH='operator: grün $ '\n");
+        var way = new Way(
+                "installation",
+                (name, words) -> testbed.script("quorate", name, words)
+                        .with("ZOOCFGDIR", conf.toString())
+                        .with("CLIENT_JVMFLAGS", "-Djdk.net.hosts.file=" + hosts));
+
+        try (ServerSocketChannel other = ServerSocketChannel.open().bind(new InetSocketAddress(localhost, 2181))) {
+            other.configureBlocking(false);
+            assertAll(
+                    check(new Row("shell create /a x auth::ra", ""), way),
+                    check(new Row("lock --no-wait /lock -- echo alone", "alone"), way));
+            assertThat(other.accept()).as("a connection to the default address").isNull();
+        }
+        try (StockClient client = StockClient.connect(own.address(), StockClient.SESSION_TIMEOUT_MILLIS)) {
+            client.zk().addAuthInfo("digest", "operator: grün $ ".getBytes(StandardCharsets.UTF_8));
+            assertThat(client.zk().getData("/a", false, null)).asString().isEqualTo("x");
+        }
     }
 
     @Test

@@ -6,8 +6,10 @@ import io.quorate.client.Tls;
 import io.quorate.probe.Probe;
 import io.quorate.sasl.LoginFailure;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,13 +73,18 @@ public final class ClientConfiguration {
 
     private Properties load(Path path) {
         try {
-            return LocalFiles.readProperties(path, StandardCharsets.UTF_8);
+            byte[] bytes = Files.readAllBytes(path);
+            Properties loaded = new Properties();
+            // Latin-1 is the traditional encoding of properties, and the one that ZooKeeper reads.
+            loaded.load(new StringReader(
+                    SavedText.of(bytes).orElseGet(() -> new String(bytes, StandardCharsets.ISO_8859_1))));
+            return loaded;
         } catch (NoSuchFileException e) {
             throw unusable("the file does not exist");
         } catch (AccessDeniedException e) {
             throw unusable("this user may not read the file");
         } catch (IOException | IllegalArgumentException e) {
-            throw unusable("not a properties file in UTF-8: " + e.getMessage());
+            throw unusable("not a properties file: " + e.getMessage());
         }
     }
 

@@ -7,6 +7,7 @@ import io.quorate.client.ConnectionState;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.CommandException;
 import io.quorate.command.Credentials;
+import io.quorate.command.SavedText;
 import io.quorate.command.TerminalWriter;
 import io.quorate.probe.RunningServer;
 import io.quorate.shell.ShellOptions.Option;
@@ -15,11 +16,8 @@ import io.quorate.shell.commands.SessionCommands;
 import io.quorate.shell.session.ExitCode;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.shell.session.ShellStyle;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -190,8 +188,8 @@ public final class ShellMain {
     }
 
     private int readStandardInput() throws IOException {
-        var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        return PromptLoop.reading(in, shell).run();
+        return PromptLoop.reading(SavedText.reader(System.in, PromptLoop.inputCharset()), shell)
+                .run();
     }
 
     /// Waits briefly for the connection, and prints the servers that do not reply.

@@ -65,6 +65,9 @@ final class ShellOptions {
         }
     }
 
+    /// What Java has put in place of invalid bytes in an argument.
+    private static final char UNDECODED = '\ufffd';
+
     private final ShellStyle style;
     private final Map<String, String> environment;
     private final Map<Option, String> given = new HashMap<>();
@@ -78,6 +81,10 @@ final class ShellOptions {
         this.style = style;
         this.environment = environment;
         read(List.of(arguments));
+        if (command.stream().anyMatch(word -> word.indexOf(UNDECODED) >= 0)) {
+            throw new CommandException("An argument is not valid " + System.getProperty("native.encoding")
+                    + ", the encoding of this locale. Convert it with iconv. To store other bytes, use `set -b`.");
+        }
         timeoutMillis = millis(Option.TIMEOUT, 30_000);
         patience = has(Option.CONNECT_TIMEOUT)
                 ? new ConnectTimeout(millis(Option.CONNECT_TIMEOUT, 0), true)
@@ -100,24 +107,26 @@ final class ShellOptions {
                 command.addAll(arguments.subList(command.isEmpty() ? next : next - 1, arguments.size()));
                 return;
             }
-            int equals = word.startsWith("--") ? word.indexOf('=') : -1;
+            int equals = word.startsWith("-") ? word.indexOf('=') : -1;
             String name = equals < 0 ? word : word.substring(0, equals);
             Option option = called(name);
             if (option == null || (!command.isEmpty() && !name.startsWith("--"))) {
-                if (command.isEmpty() && word.startsWith("-") && style == ShellStyle.ZOOKEEPER) {
+                if (command.isEmpty() && style == ShellStyle.ZOOKEEPER && mayIgnore(word)) {
                     warnings.add("Warning: the unknown option " + name + " is ignored.");
                 } else if (command.isEmpty() && word.length() > 1 && word.startsWith("-")) {
                     throw unknown(name);
                 } else {
                     command.add(word);
                 }
+            } else if (option.value.isEmpty() && equals >= 0) {
+                throw wrong(name + " takes no value");
             } else if (option.value.isEmpty()) {
                 given.put(option, "");
             } else if (equals >= 0) {
-                given.put(option, word.substring(equals + 1));
+                put(option, name, word.substring(equals + 1));
             } else if (next < arguments.size()) {
-                given.put(option, arguments.get(next++));
-            } else if (style == ShellStyle.ZOOKEEPER && !word.startsWith("--")) {
+                put(option, name, arguments.get(next++));
+            } else if (style == ShellStyle.ZOOKEEPER && !word.startsWith("--") && option != Option.SERVER) {
                 warnings.add("Warning: " + word + " is ignored, as it has no value.");
             } else {
                 throw wrong(word + " needs a value: " + option.usage());
@@ -127,6 +136,23 @@ final class ShellOptions {
                 return;
             }
         }
+    }
+
+    /// ZooKeeper ignores unknown options. If one names a server, the command would reach another ensemble.
+    private static boolean mayIgnore(String word) {
+        return word.startsWith("-") && (word.startsWith("-D") || !word.matches(".*:\\d+.*"));
+    }
+
+    /// As in ZooKeeper, the last value counts in `zkCli.sh`: a wrapper script lets its caller override an option.
+    private void put(Option option, String name, String value) {
+        String former = given.put(option, value);
+        if (former == null || former.equals(value)) {
+            return;
+        }
+        if (style == ShellStyle.QUORATE) {
+            throw wrong(name + " is given twice, with different values");
+        }
+        warnings.add("Warning: " + name + " is given twice. Using " + value + ".");
     }
 
     private @Nullable Option called(String name) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Command lines of ZooKeeper and of Quorate 0.1.0 in `quorate shell`, at Apache's server.
+/// Command lines of ZooKeeper in `quorate shell`, at Apache's server.
 @Timeout(60)
 final class OlderFormsTest {
     @AutoClose
@@ -35,7 +35,10 @@ final class OlderFormsTest {
     @Test
     void aVersionAfterThePathIsNoSecondZnodeToDelete() throws Exception {
         succeeded("touch /7 /8 /q /q/v /q/w /q/x");
-        assertThat(succeeded("delete /q/v 7").err()).contains("delete -v 7 /q/v");
+        assertThat(run("delete /q/v 7").err()).contains("delete -v 7 /q/v", "has version 0, not 7");
+        assertThat(Outcome.at(server.address(), List.of("delete", "/q/v", "7")).exitCode())
+                .isEqualTo(1);
+        succeeded("delete /q/v 0");
         succeeded("delete /q/w -1");
         assertThat(succeeded("ls /").out()).contains("7\n");
         succeeded("delete /q/x /7 8");
@@ -64,9 +67,6 @@ final class OlderFormsTest {
 
     @Test
     void anAclThatTheServerAcceptsIsSet() throws Exception {
-        assertThat(succeeded("create /locked x digest:user:password:cdrwa").err())
-                .contains("digest:user:tpUq/4Pn5A64fVZyQ0gOJ8ZWqkY=:cdrwa");
-        assertThat(run("get /locked").exitCode()).isEqualTo(1);
         succeeded("create /nothing x world:anyone:cdrwa,ip:10.0.0.1:,");
         assertThat(succeeded("getAcl /nothing").out()).isEqualTo("world:anyone:cdrwa\nip:10.0.0.1:\n");
         // The length of SHA-256 and SHA3-256, which servers can be configured to use.

@@ -2,13 +2,14 @@ package io.quorate.shell;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.command.SavedText;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.shell.session.ShellStyle;
-import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.StringReader;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,9 +34,15 @@ public record Outcome(String out, String err, int exitCode) {
 
     /// Pipes lines into the prompt of a session.
     static Outcome ofLines(String lines, Shell<ShellSession> opener) throws IOException, InterruptedException {
+        return ofBytes(lines.getBytes(UTF_8), UTF_8, opener);
+    }
+
+    /// @param usual the encoding that the shell expects
+    static Outcome ofBytes(byte[] lines, Charset usual, Shell<ShellSession> opener)
+            throws IOException, InterruptedException {
         return capture((out, err) -> {
             try (ShellSession shell = opener.start(out, err)) {
-                return PromptLoop.reading(new BufferedReader(new StringReader(lines)), shell)
+                return PromptLoop.reading(SavedText.reader(new ByteArrayInputStream(lines), usual), shell)
                         .run();
             }
         });

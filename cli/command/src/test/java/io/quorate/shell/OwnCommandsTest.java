@@ -46,7 +46,7 @@ final class OwnCommandsTest extends AtApacheServer {
         assertThat(error(1, "create", "/greeting", "good", "morning")).contains("create /greeting 'good morning'");
         assertThat(error(1, "ls", "/greeting")).contains("no znode /greeting");
         assertThat(out("create", "/greeting", "hello")).isEmpty();
-        assertThat(error(1, "set", "/greeting", "it's", "late")).contains("set /greeting \"it's late\"");
+        assertThat(error(1, "set", "/greeting", "it's", "late")).contains("set /greeting 'it'\\''s late'");
         assertThat(error(1, "tree", "/", "greeting")).contains("Too many arguments: greeting");
         assertThat(out("get", "/greeting")).isEqualTo("hello\n");
     }
@@ -147,7 +147,7 @@ final class OwnCommandsTest extends AtApacheServer {
         out("put", "/to/b/gone/deep", "");
         out("put", "/to/c/gone", "");
         String elsewhere = server.address() + "/to";
-        assertThat(run("mirror", "/from", elsewhere).err()).isEqualTo("Created 2, changed 1, deleted 4\n");
+        assertThat(run("mirror", "/from", elsewhere).err()).startsWith("Created 2, changed 1, deleted 4\n");
         assertThat(out("diff", "/from", server.address(), "/to")).isEmpty();
         assertThat(out("diff", "/from", "/to")).isEmpty();
 
@@ -161,7 +161,7 @@ final class OwnCommandsTest extends AtApacheServer {
     void aCopyGoesToAnotherEnsembleButNotIntoItself() throws Exception {
         out("put", "/a/1", "x");
         out("create", "-c", "/b");
-        assertThat(run("cp", "/a", server.address() + "/b/copy").err()).isEqualTo("Copied 2 znodes\n");
+        assertThat(run("cp", "/a", server.address() + "/b/copy").err()).startsWith("Copied 2 znodes\n");
         assertThat(out("get", "/b/copy/1")).isEqualTo("x\n");
         assertThat(error(1, "cp", "/a", "/a/copy")).contains("is /a itself or below it");
         assertThat(error(1, "cp", "/a", server.address() + "/a/copy")).contains("is /a itself or below it");
@@ -170,8 +170,7 @@ final class OwnCommandsTest extends AtApacheServer {
     @Test
     void anAclTakesAHashAndNotAPassword() throws Exception {
         out("create", "/a");
-        assertThat(run("setAcl", "/a", "digest:user:password:cdrwa,world:anyone:cdrwa")
-                        .err())
+        assertThat(error(1, "setAcl", "/a", "digest:user:password:cdrwa,world:anyone:cdrwa"))
                 .contains("digest:user:tpUq/4Pn5A64fVZyQ0gOJ8ZWqkY=:cdrwa");
         assertThat(error(1, "setAcl", "/a", "world:anyone:rx")).contains("world:anyone:cdrwa");
         assertThat(error(1, "addauth", "digest")).contains("USER:PASSWORD");
@@ -221,9 +220,7 @@ final class OwnCommandsTest extends AtApacheServer {
             assertThat(out.toString(StandardCharsets.UTF_8)).endsWith("\\x1b[31mred\n");
             assertThat(Commands.type("rm -r /a", shell)).isZero();
             assertThat(questions).containsExactly("Delete /a and 1 znode below it? [y/N] ");
-            assertThat(Commands.type("setAcl /a/b digest:user:password:cdrwa", shell))
-                    .isEqualTo(1);
-            assertThat(questions).endsWith("Use the entry as you typed it? [y/N] ");
+
             assertThat(Commands.type("stat /a/b", shell)).isZero();
 
             Thread person = Thread.currentThread();

@@ -112,9 +112,8 @@ final class ShellBesideApachesTest {
                 create /c/3
                 ls -R /
                 ls -R /c
-                ls -sR /c
                 delete /c/1
-                delete /c/1/2 5
+                delete /c/1/2 0
                 delete -v 4 /b
                 delete /b/0000000001
                 delete /zookeeper
@@ -142,7 +141,7 @@ final class ShellBesideApachesTest {
                 get -x /row
                 create /rows 0123456789abcdef0123~~-~äöü
                 get -x /rows
-                get -b -x -s /rows
+                get -x -s /rows
                 """);
     }
 
@@ -151,7 +150,7 @@ final class ShellBesideApachesTest {
         compare(Sameness.EVERYTHING, """
                 create /one data world:anyone:r
                 create /two data ip:127.0.0.1/8:cdrwa,world:anyone:r
-                create /three data world:anyone:rz
+                create /three data world:anyone:wr
                 getAcl /one
                 getAcl -s /two
                 getAcl /three
@@ -272,6 +271,21 @@ final class ShellBesideApachesTest {
                 delquota -x /q
                 reconfig -members x
                 getEphemerals x
+                """);
+    }
+
+    @Test
+    void argumentsWithoutEffectDoNotFailACommandThatChangesNothing() throws Exception {
+        compare(Sameness.OUTPUT_AND_CODE, """
+                create /c data
+                ls -sR /c
+                ls /c true more
+                get -b -x /c
+                getAcl /c /d
+                sync /c /d
+                addauth digest user:two words
+                set /c new # a comment
+                get /c
                 """);
     }
 

@@ -52,7 +52,7 @@ final class ShellTest extends AtApacheServer {
     }
 
     @Test
-    void promptShowsServersStateAndTheNumberOfTheCommand() throws Exception {
+    void aPipeGetsTheAnswersWithoutPrompts() throws Exception {
         Outcome outcome = type("""
                 printwatches off
 
@@ -65,11 +65,10 @@ final class ShellTest extends AtApacheServer {
                 get /j
                 """);
         assertThat(afterGreeting(outcome)).isEqualTo("""
-                [zk: AT(CONNECTED) 0] [zk: AT(CONNECTED) 1] [zk: AT(CONNECTED) 1] [zk: AT(CONNECTED) 2] a b  c
-                [zk: AT(CONNECTED) 3] [zk: AT(CONNECTED) 4] {"x": 1}
-                [zk: AT(CONNECTED) 5] [zk: AT(CONNECTED) 6] [zk: AT(CLOSED) 7] Not connected
-                [zk: AT(CLOSED) 8] \
-                """.replace("AT", server.address()));
+                a b  c
+                {"x": 1}
+                Not connected
+                """);
         assertThat(outcome.err()).isEqualTo("""
                 Created /i
                 Created /j
@@ -78,7 +77,20 @@ final class ShellTest extends AtApacheServer {
         assertThat(outcome.exitCode()).isEqualTo(1);
     }
 
-    /// The news of the connection come from a thread of their own: before the first prompt, or behind it.
+    @Test
+    void thePromptShowsServersStateAndTheNumberOfTheCommand() throws Exception {
+        PrintStream nowhere = new PrintStream(new ByteArrayOutputStream(), true, UTF_8);
+        try (ShellSession shell = new ShellSession(ShellStyle.ZOOKEEPER, ClientSettings::of, nowhere, nowhere)) {
+            shell.connect(server.address());
+            PromptText prompt = new PromptText(shell, false);
+            assertThat(Commands.type("ls /", shell)).isZero();
+            assertThat(prompt.text()).isEqualTo("[zk: " + server.address() + "(CONNECTED) 1] ");
+            assertThat(Commands.type("close", shell)).isZero();
+            assertThat(prompt.text()).isEqualTo("[zk: " + server.address() + "(CLOSED) 2] ");
+        }
+    }
+
+    /// The news of the connection come from a thread of their own: before the first answer, or behind it.
     private static String afterGreeting(Outcome outcome) {
         String connected = """
 
@@ -86,7 +98,7 @@ final class ShellTest extends AtApacheServer {
 
                 WatchedEvent state:SyncConnected type:None path:null zxid: -1
                 """;
-        return outcome.out().substring(outcome.out().indexOf("[zk: ")).replace(connected, "");
+        return outcome.out().replace(connected, "");
     }
 
     @Test
@@ -101,7 +113,7 @@ final class ShellTest extends AtApacheServer {
                 redo 5
                 redo x
                 """);
-        assertThat(afterGreeting(outcome).replaceAll("\\[zk: [^]]*] ", "")).isEqualTo("""
+        assertThat(afterGreeting(outcome)).isEqualTo("""
                 [zookeeper]
                 [zookeeper]
                 0 - printwatches off
@@ -138,7 +150,7 @@ final class ShellTest extends AtApacheServer {
                 ls -R /
                 connect nowhere:port
                 """.formatted(server.address()));
-        assertThat(afterGreeting(outcome).replaceAll("\\[zk: [^]]*] ", "")).isEqualTo("""
+        assertThat(afterGreeting(outcome)).isEqualTo("""
                 Output quota for /x count=10,bytes=-1=;byteHardLimit=-1;countHardLimit=-1
                 Output stat for /x count=1,bytes=4
 
@@ -280,7 +292,7 @@ final class ShellTest extends AtApacheServer {
                 setAcl -R /t world:anyone:r
                 getAcl /t/2
                 """);
-        assertThat(afterGreeting(outcome).replaceAll("\\[zk: [^]]*] ", "")).isEqualTo("""
+        assertThat(afterGreeting(outcome)).isEqualTo("""
                 KeeperErrorCode = NoAuth for /t/1
                 'world,'anyone
                 : r

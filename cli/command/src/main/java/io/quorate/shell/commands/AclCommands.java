@@ -5,6 +5,7 @@ import io.quorate.client.Client;
 import io.quorate.client.ConnectionState;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
+import io.quorate.command.CommandException;
 import io.quorate.command.Sentences;
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
@@ -61,6 +62,7 @@ final class AclCommands {
                                 "change the ACL of a znode: SCHEME:ID:PERMISSIONS (create, delete, read, write, admin)",
                                 AclCommands::setAcl),
                 Command.named("addauth", "scheme [credentials]")
+                        .words(1, Command.ANY)
                         .examples("addauth digest alice:secret")
                         .does("log this session in", AclCommands::addAuth));
     }
@@ -85,7 +87,7 @@ final class AclCommands {
 
     private static void setAcl(Arguments arguments, ShellSession shell) throws InterruptedException {
         String path = arguments.path(0);
-        List<Acl> acl = AclArgument.parse(String.join(",", arguments.from(1)), path, shell);
+        List<Acl> acl = AclArgument.parse(String.join(",", arguments.from(1)), shell);
         if (arguments.has("R") && shell.isZkCli()) {
             setAclOfAllForZkCli(path, acl, arguments.version(), shell);
         } else if (arguments.has("R")) {
@@ -156,6 +158,15 @@ final class AclCommands {
     private static void addAuth(Arguments arguments, ShellSession shell) throws InterruptedException {
         String scheme = arguments.word(0);
         String credentials = arguments.count() > 1 ? arguments.word(1) : "";
+        if (arguments.count() > 2) {
+            // The message leaves out the words, which may be a part of the password.
+            String advice = " Put quotes around credentials that contain blanks: addauth digest 'USER:PASS WORD'";
+            if (!shell.isZkCli()) {
+                throw new CommandException("Too many arguments." + advice);
+            }
+            // An ACL that a script has set with ZooKeeper names the shortened password.
+            new Output(shell).warning("Warning: the credentials end at the first blank." + advice);
+        }
         boolean checked = scheme.equals("digest") && !shell.isZkCli();
         // The schemes ip and x509 take the identity from the connection.
         if (checked && credentials.isEmpty()) {

@@ -99,14 +99,15 @@ public final class Commands {
                     ExitCode.UNKNOWN_COMMAND);
         }
         Arguments arguments = Arguments.parse(command, words.subList(1, words.size()), shell.currentZnode());
-        command.action().run(OlderForms.translate(name, arguments, shell), shell);
+        command.action().run(UnusedArguments.check(name, OlderForms.translate(name, arguments, shell), shell), shell);
     }
 
     static CommandException unknown(String name) {
         Collection<String> names = OF_QUORATE.keySet();
-        return new CommandException(
-                "Unknown command " + name + "." + NearestName.question(name, names) + " `help` lists all commands.",
-                ExitCode.UNKNOWN_COMMAND);
+        String advice = name.matches(".+:\\d+.*")
+                ? " To name a server, use --server, or `connect` at the prompt."
+                : NearestName.question(name, names) + " `help` lists all commands.";
+        return new CommandException("Unknown command " + name + "." + advice, ExitCode.UNKNOWN_COMMAND);
     }
 
     /// One line for each command, with its meaning.

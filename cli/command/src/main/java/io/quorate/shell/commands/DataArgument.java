@@ -1,6 +1,7 @@
 package io.quorate.shell.commands;
 
 import io.quorate.command.CommandException;
+import io.quorate.command.SavedText;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
@@ -9,8 +10,10 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The data in the arguments of a command: a word, a file or standard input.
@@ -30,14 +33,24 @@ final class DataArgument {
         String file = arguments.value("f");
         String word = arguments.wordOrNull(index);
         if (file == null) {
-            return word == null ? null : decoded(arguments, word.getBytes(StandardCharsets.UTF_8), shell);
+            return word == null ? null : decoded(arguments, word.getBytes(StandardCharsets.UTF_8));
         }
         try (InputStream in = open(file, "set PATH -f -", shell)) {
             byte[] data = in.readNBytes(MAX_BYTES + 1);
             if (data.length > MAX_BYTES) {
                 throw new CommandException(file + " is larger than any znode can be.");
             }
-            return decoded(arguments, data, shell);
+            return decoded(arguments, data);
+        } catch (IOException e) {
+            throw Failures.ofFile("read", file, e);
+        }
+    }
+
+    /// The text of a file with commands or settings.
+    static String text(String file, String example, ShellSession shell) {
+        try (InputStream in = open(file, example, shell)) {
+            return SavedText.of(in.readAllBytes())
+                    .orElseThrow(() -> new CommandException(file + " is not valid UTF-8. Save it as UTF-8."));
         } catch (IOException e) {
             throw Failures.ofFile("read", file, e);
         }
@@ -58,26 +71,36 @@ final class DataArgument {
         return System.in;
     }
 
-    private static byte[] decoded(Arguments arguments, byte[] data, ShellSession shell) {
+    private static byte[] decoded(Arguments arguments, byte[] data) {
         if (!arguments.has("b")) {
             return data;
         }
         try {
-            return (shell.isZkCli() ? Base64.getDecoder() : Base64.getMimeDecoder()).decode(data);
+            // The decoder for MIME would skip every invalid character, not only line ends.
+            return Base64.getDecoder().decode(new String(data, StandardCharsets.ISO_8859_1).replaceAll("\\s", ""));
         } catch (IllegalArgumentException e) {
             throw new CommandException("The data are not base64: " + e.getMessage());
         }
     }
 
     /// An error for data that were typed as several words.
-    static CommandException tooManyWords(String command, Arguments arguments) {
+    static CommandException tooManyWords(String command, Arguments arguments, ShellSession shell) {
         if (arguments.has("f")) {
             return arguments.wrong("Too many words: the data come from a file.");
         }
         List<String> words = arguments.from(1);
-        String data = String.join(" ", words);
-        String quote = data.indexOf('\'') < 0 ? "'" : "\"";
+        // Without its flags or its ACL, an advised command would do something else.
+        boolean hasAcl = command.equals("create") && AclArgument.looksLikeAcl(words.getLast());
+        String data = String.join(" ", hasAcl ? words.subList(0, words.size() - 1) : words);
+        List<String> advised = new ArrayList<>(arguments.flagWords());
+        if (data.startsWith("-")) {
+            advised.add("--");
+        }
+        advised.addAll(List.of(arguments.word(0), data));
+        if (hasAcl) {
+            advised.add(words.getLast());
+        }
         return new CommandException("Too many words. Quote data that contain blanks: " + command + " "
-                + arguments.word(0) + " " + quote + data + quote);
+                + advised.stream().map(shell::quoted).collect(Collectors.joining(" ")));
     }
 }

@@ -54,7 +54,7 @@ final class EditCommand {
             if (json && !DataForms.isJson(after) && !shell.confirms("This is no valid JSON any more. Save it?")) {
                 throw new CommandException("Nothing was changed. Your text is in " + file + ".");
             }
-            save(path, after, found.stat().version(), file, shell);
+            save(path, after, found.stat(), file, shell);
             Files.delete(file);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot use a temporary file for the editor", e);
@@ -68,10 +68,15 @@ final class EditCommand {
         return hasOne && !hadOne ? Arrays.copyOf(after, after.length - 1) : after;
     }
 
-    private static void save(String path, byte[] data, int version, Path file, ShellSession shell)
+    private static void save(String path, byte[] data, Stat read, Path file, ShellSession shell)
             throws InterruptedException {
         try {
-            Stat stat = shell.await(shell.client().setData(path, data, version));
+            // The versions of a znode that was deleted and created again begin at 0 again.
+            if (shell.await(shell.client().getData(path, false)).stat().czxid() != read.czxid()) {
+                throw new CommandException(
+                        "Another client has replaced " + path + " meanwhile. Your text is in " + file + ".");
+            }
+            Stat stat = shell.await(shell.client().setData(path, data, read.version()));
             new Output(shell).done("Changed " + path, JsonLine.znode(path, stat));
         } catch (RequestException e) {
             if (e.is(Failure.BAD_VERSION)) {

@@ -12,9 +12,6 @@ import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -108,7 +105,7 @@ public final class EnsembleCommands {
             throw new CommandException(arguments.usage());
         }
         String version = arguments.value("v");
-        String text = file == null ? null : read(file);
+        String text = file == null ? null : DataArgument.text(file, "reconfig -file -", shell);
         if (text != null) {
             members = lower(members(text));
             version = version == null ? version(text) : version;
@@ -130,14 +127,6 @@ public final class EnsembleCommands {
                 version,
                 hex -> Long.parseUnsignedLong(hex, 16),
                 "-v argument must be a hexadecimal number: " + version);
-    }
-
-    private static String read(String file) {
-        try {
-            return Files.readString(Path.of(file));
-        } catch (IOException e) {
-            throw new CommandException("Cannot read " + file + ": " + e);
-        }
     }
 
     /// The lines of a configuration that define the ensemble.
@@ -162,7 +151,7 @@ public final class EnsembleCommands {
             shell.await(shell.client().sync(arguments.path(0)));
             new Output(shell).result("Sync is OK", new Fields().with("path", arguments.path(0)));
         } catch (RequestException e) {
-            throw new CommandException("Sync has failed. rc=" + e.code());
+            throw shell.isZkCli() ? new CommandException("Sync has failed. rc=" + e.code()) : e;
         }
     }
 }

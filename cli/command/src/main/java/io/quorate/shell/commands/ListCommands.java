@@ -47,6 +47,9 @@ final class ListCommands {
     }
 
     private static void ls(Arguments arguments, ShellSession shell) throws InterruptedException {
+        if (arguments.has("R") && arguments.has("w") && !shell.isZkCli()) {
+            throw arguments.wrong("-R and -w exclude each other. `addWatch` watches a subtree.");
+        }
         if (arguments.count() == 0) {
             list(String.valueOf(shell.currentZnode()), arguments, shell);
             return;
@@ -61,7 +64,7 @@ final class ListCommands {
 
     private static void list(String path, Arguments arguments, ShellSession shell) throws InterruptedException {
         if (arguments.has("R") && shell.isZkCli()) {
-            listAllForZkCli(path, shell);
+            listAllForZkCli(path, arguments.has("w"), shell);
         } else if (arguments.has("R")) {
             listAll(path, arguments, shell);
         } else if (arguments.has("l") || arguments.has("t") || arguments.has("S")) {
@@ -173,7 +176,7 @@ final class ListCommands {
     }
 
     /// In the order of ZooKeeper's command line: for each znode all children before any of theirs.
-    private static void listAllForZkCli(String top, ShellSession shell) throws InterruptedException {
+    private static void listAllForZkCli(String top, boolean watches, ShellSession shell) throws InterruptedException {
         Client client = shell.client();
         Output output = new Output(shell);
         output.path(top);
@@ -181,7 +184,9 @@ final class ListCommands {
         while (!open.isEmpty()) {
             String parent = open.pop();
             try {
-                List<String> children = children(parent, client, shell);
+                List<String> children = watches
+                        ? paths(parent, shell.await(client.getChildren(parent, true)))
+                        : children(parent, client, shell);
                 children.forEach(output::path);
                 children.reversed().forEach(open::push);
             } catch (RequestException e) {
@@ -194,7 +199,11 @@ final class ListCommands {
 
     /// The paths of the children, sorted.
     static List<String> children(String path, Client client, ShellSession shell) throws InterruptedException {
-        return shell.await(client.getAllChildren(path)).names().stream()
+        return paths(path, shell.await(client.getAllChildren(path)));
+    }
+
+    private static List<String> paths(String path, Response.NamesAndStat children) {
+        return children.names().stream()
                 .sorted()
                 .map(name -> ZnodePath.child(path, name))
                 .toList();

@@ -90,7 +90,11 @@ final class RemoveCommands {
                 throw e;
             }
             if (e.is(Failure.NOT_EMPTY)) {
-                throw Failures.explained(path + " has children. `rm -r " + path + "` deletes them too.", e);
+                throw Failures.explained(
+                        path + " has children. `rm -r " + shell.quoted(path) + "` deletes them too.", e);
+            }
+            if (e.is(Failure.NO_AUTH)) {
+                throw WriteCommands.forbidden("delete", path, e, shell);
             }
             throw e.is(Failure.BAD_VERSION) ? WriteCommands.otherVersion(path, version, e, client) : e;
         }

@@ -2,6 +2,7 @@ package io.quorate.shell.commands;
 
 import io.quorate.admin.Fields;
 import io.quorate.client.CreateMode;
+import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.command.CommandException;
 import io.quorate.command.Sentences;
@@ -17,6 +18,7 @@ import io.quorate.shell.session.ShellSession;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /// `txn`: several changes that are applied together or not at all.
 final class TransactionCommand {
@@ -46,9 +48,9 @@ final class TransactionCommand {
 
     private static void run(Arguments arguments, ShellSession shell) throws InterruptedException {
         List<String> lines = new ArrayList<>(arguments.from(0));
-        byte[] file = arguments.has("f") ? DataArgument.read(arguments, 0, shell) : null;
+        String file = arguments.value("f");
         if (file != null) {
-            lines.addAll(new String(file, StandardCharsets.UTF_8).lines().toList());
+            lines.addAll(DataArgument.text(file, "txn -f -", shell).lines().toList());
         }
         lines.removeIf(String::isBlank);
         if (lines.isEmpty()) {
@@ -62,8 +64,11 @@ final class TransactionCommand {
         try {
             results = shell.await(shell.client().multi(requests));
         } catch (RequestException e) {
-            throw Failures.explained(
-                    "Nothing was changed. " + failedOperation(lines, requests, e) + FailureText.of(e), e);
+            // Only the reply to an operation shows that the server has not applied the others.
+            throw e.path() == null
+                    ? e
+                    : Failures.explained(
+                            "Nothing was changed. " + failedOperation(lines, requests, e) + reason(requests, e), e);
         }
         List<String> created = new ArrayList<>();
         for (Response.Result result : results) {
@@ -76,6 +81,15 @@ final class TransactionCommand {
                         "Applied " + Sentences.count(lines.size(), "operation")
                                 + (created.isEmpty() ? "" : ", created " + String.join(" ", created)),
                         new Fields().with("operations", lines.size()).with("created", created));
+    }
+
+    private static String reason(List<Request> requests, RequestException e) {
+        boolean onlyCreates = requests.stream()
+                .filter(request -> Objects.equals(request.path(), e.path()))
+                .allMatch(Request.Create.class::isInstance);
+        return e.is(Failure.NO_NODE) && onlyCreates
+                ? "The parent of " + e.path() + " does not exist."
+                : FailureText.of(e);
     }
 
     /// The operation that failed, if only one has the path of the failure.

@@ -1,19 +1,26 @@
 package io.quorate.shell.commands;
 
+import io.quorate.client.Chroot;
 import io.quorate.client.Client;
 import io.quorate.client.CreateMode;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
+import io.quorate.command.CommandException;
 import io.quorate.model.Acl;
 import io.quorate.model.Stat;
+import io.quorate.model.ZnodePath;
+import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
+import io.quorate.shell.format.FailureText;
 import io.quorate.shell.format.JsonLine;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.Flag;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.Parents;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -94,10 +101,10 @@ final class WriteCommands {
         int aclIndex = arguments.has("f") ? 1 : 2;
         String acl = arguments.wordOrNull(aclIndex);
         boolean extraWords = arguments.count() > aclIndex + 1 || (acl != null && !AclArgument.looksLikeAcl(acl));
-        if (extraWords && !shell.isZkCli()) {
-            throw DataArgument.tooManyWords("create", arguments);
+        if (extraWords) {
+            throw DataArgument.tooManyWords("create", arguments, shell);
         }
-        List<Acl> list = acl == null ? Acl.OPEN : AclArgument.parse(acl, path, shell);
+        List<Acl> list = acl == null ? Acl.OPEN : AclArgument.parse(acl, shell);
         Znode znode = new Znode(
                 path, DataArgument.read(arguments, 1, shell), list, mode, CreateModes.ttlMillis(arguments, shell));
         new Output(shell).created(znode.create(arguments.has("p"), shell).path());
@@ -111,24 +118,72 @@ final class WriteCommands {
                 return shell.await(client.create(path, data, acl, mode, ttlMillis));
             } catch (RequestException e) {
                 if (withParents && e.is(Failure.NO_NODE)) {
-                    Parents.create(path, client);
-                    return create(false, shell);
+                    return createWithParents(shell);
                 }
-                throw shell.isZkCli() ? e : explained(e, client);
+                throw shell.isZkCli() ? e : explained(e, shell);
             }
         }
 
-        private RuntimeException explained(RequestException e, Client client) throws InterruptedException {
+        /// In one multi, so that a failure leaves no parents behind. They may be above the chroot.
+        private Response.Created createWithParents(ShellSession shell) throws InterruptedException {
+            Client unrooted = shell.client().unrooted();
+            Chroot chroot = shell.client().chroot();
+            String whole = chroot.outward(path);
+            List<Request> creates = new ArrayList<>();
+            creates.add(new Request.Create(mode.op(), whole, data, acl, mode.flags(), ttlMillis));
+            String parent = ZnodePath.parent(whole);
+            while (parent.length() > 1
+                    && shell.await(unrooted.exists(parent, false)).isEmpty()) {
+                creates.addFirst(persistent(parent, new byte[0], Acl.OPEN));
+                parent = ZnodePath.parent(parent);
+            }
+            try {
+                Response.Result last = shell.await(unrooted.multi(creates)).getLast();
+                if (last.body() instanceof Response.Created made) {
+                    return new Response.Created(chroot.inward(made.path()), made.stat());
+                }
+                // In a multi, older releases of ZooKeeper reply without the stat.
+                String made = Objects.requireNonNull(((Response.Path) last.body()).path());
+                return new Response.Created(
+                        chroot.inward(made),
+                        shell.await(unrooted.exists(made, false)).orElseThrow());
+            } catch (RequestException e) {
+                if (e.is(Failure.NODE_EXISTS)) {
+                    // Another client has created a parent meanwhile.
+                    return create(true, shell);
+                }
+                throw e.is(Failure.NO_AUTH)
+                        ? WriteCommands.forbidden("create", chroot.inward(String.valueOf(e.path())), e, shell)
+                        : explained(e, shell);
+            }
+        }
+
+        private RuntimeException explained(RequestException e, ShellSession shell) throws InterruptedException {
+            if (e.is(Failure.NO_AUTH)) {
+                return WriteCommands.forbidden("create", path, e, shell);
+            }
             if (e.is(Failure.UNIMPLEMENTED) && ttlMillis > 0) {
                 return Failures.explained(
                         "The servers do not allow a TTL. Set extendedTypesEnabled=true in their configuration.", e);
             }
-            String missing = e.is(Failure.NO_NODE) ? Parents.firstMissing(path, client) : null;
+            String missing = e.is(Failure.NO_NODE) ? Parents.firstMissing(path, shell.client()) : null;
             return missing == null
                     ? tooLarge(path, data, e)
-                    : Failures.explained(
-                            "The parent " + missing + " does not exist. `create -p " + path + "` creates it too.", e);
+                    : Failures.explained("The parent " + missing + " does not exist. `create -p` creates it too.", e);
         }
+    }
+
+    /// The permissions to create and to delete a znode are in the ACL of its parent.
+    static CommandException forbidden(String action, String path, RequestException cause, ShellSession shell) {
+        return Failures.explained(
+                "No permission to " + action + " " + path + ". `getAcl " + shell.quoted(ZnodePath.parent(path))
+                        + "` shows who has it. " + FailureText.LOGIN_ADVICE,
+                cause);
+    }
+
+    /// The creation of a persistent znode, for a multi.
+    static Request persistent(String path, byte @Nullable [] data, List<Acl> acl) {
+        return new Request.Create(CreateMode.PERSISTENT.op(), path, data, acl, CreateMode.PERSISTENT.flags(), 0);
     }
 
     private static RuntimeException tooLarge(String path, byte @Nullable [] data, RequestException e) {
@@ -164,11 +219,11 @@ final class WriteCommands {
             throws InterruptedException {
         String path = arguments.path(0);
         if (arguments.count() > (arguments.has("f") ? 1 : 2)) {
-            throw DataArgument.tooManyWords(name, arguments);
+            throw DataArgument.tooManyWords(name, arguments, shell);
         }
         byte[] data = DataArgument.read(arguments, 1, shell);
         if (data == null) {
-            throw arguments.wrong("The data are missing. For empty data: " + name + " " + path + " ''");
+            throw arguments.wrong("The data are missing. For empty data: " + name + " " + shell.quoted(path) + " ''");
         }
         Stat stat = write(path, data, arguments, creates, shell);
         Output output = new Output(shell);
@@ -197,6 +252,10 @@ final class WriteCommands {
             if (!e.is(Failure.NO_NODE)) {
                 throw tooLarge(path, data, e);
             }
+            if (arguments.version() != Client.ANY_VERSION) {
+                // A znode that was deleted meanwhile does not have the version either.
+                throw e;
+            }
             if (!creates) {
                 throw Failures.explained("There is no znode " + path + ". `put` or `set -p` creates it.", e);
             }
@@ -212,8 +271,7 @@ final class WriteCommands {
         return stat.isEmpty()
                 ? e
                 : Failures.explained(
-                        path + " has version " + stat.get().version() + ", not " + expected
-                                + ": it was changed meanwhile. Read it again first.",
+                        path + " has version " + stat.get().version() + ", not " + expected + ". Read it again first.",
                         e);
     }
 }

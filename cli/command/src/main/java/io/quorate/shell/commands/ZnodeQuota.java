@@ -6,15 +6,22 @@ import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.command.CommandException;
 import io.quorate.model.Acl;
+import io.quorate.model.Stat;
 import io.quorate.model.ZnodePath;
+import io.quorate.protocol.client.Request;
 import io.quorate.shell.session.ShellSession;
-import io.quorate.subtree.Parents;
+import io.quorate.subtree.AclEntry;
 import io.quorate.subtree.SubtreeWalk;
 import io.quorate.tree.Quota;
 import io.quorate.tree.QuotaText;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -51,9 +58,11 @@ final class ZnodeQuota {
         refuseOverlap();
         QuotaText before = read(Quota.limitsPath(rooted));
         QuotaText after = (before == null ? UNLIMITED : before).with(Objects.requireNonNull(NAMES.get(flag)), value);
-        if (before == null) {
-            createNodes(after);
-        } else {
+        if (before == null && !createNodes(after)) {
+            set(flag, value);
+            return;
+        }
+        if (before != null) {
             shell.await(client.setData(Quota.limitsPath(rooted), bytes(text(after)), -1));
         }
         warn(after);
@@ -70,10 +79,9 @@ final class ZnodeQuota {
 
     /// Servers do not support a quota below another one.
     private void refuseOverlap() throws InterruptedException {
-        for (String above = ZnodePath.parent(rooted); above.length() > 1; above = ZnodePath.parent(above)) {
-            if (shell.await(client.exists(Quota.limitsPath(above), false)).isPresent()) {
-                throw new CommandException(path + " has a parent " + inward(above) + " which has a quota");
-            }
+        String above = limitedParent();
+        if (above != null) {
+            throw new CommandException(path + " has a parent " + above + " which has a quota");
         }
         if (shell.await(client.exists(Quota.ROOT + rooted, false)).isEmpty()) {
             return;
@@ -86,19 +94,66 @@ final class ZnodeQuota {
         }
     }
 
+    /// Null if no znode above has a quota.
+    private @Nullable String limitedParent() throws InterruptedException {
+        for (String above = rooted; above.lastIndexOf('/') > 0; ) {
+            above = ZnodePath.parent(above);
+            if (stat(Quota.limitsPath(above)).isPresent()) {
+                return inward(above);
+            }
+        }
+        return null;
+    }
+
     private String inward(String serverPath) throws InterruptedException {
         return shell.client().chroot().inward(serverPath);
     }
 
-    private void createNodes(QuotaText limits) throws InterruptedException {
-        String node = Quota.ROOT;
-        for (String name : rooted.substring(1).split("/", 0)) {
-            node += "/" + name;
-            Parents.createIfAbsent(client, node, null, Acl.OPEN);
+    /// In one multi, so that there is never a limit without its usage.
+    ///
+    /// @return false if another client has changed a quota meanwhile
+    private boolean createNodes(QuotaText limits) throws InterruptedException {
+        Deque<String> missing = new ArrayDeque<>();
+        String node = Quota.ROOT + rooted;
+        while (node.length() > Quota.ROOT.length() && stat(node).isEmpty()) {
+            missing.addFirst(node);
+            node = ZnodePath.parent(node);
         }
-        Parents.createIfAbsent(client, Quota.limitsPath(rooted), bytes(text(limits)), Acl.OPEN);
+        List<Acl> acl = inheritedAcl(node);
+        List<Request> changes = new ArrayList<>();
+        missing.forEach(parent -> changes.add(WriteCommands.persistent(parent, null, acl)));
+        changes.add(WriteCommands.persistent(Quota.limitsPath(rooted), bytes(text(limits)), acl));
+        if (stat(Quota.usagePath(rooted)).isPresent()) {
+            changes.add(new Request.Delete(Quota.usagePath(rooted), Client.ANY_VERSION));
+        }
         // Servers recount the usage when this znode is created.
-        Parents.createIfAbsent(client, Quota.usagePath(rooted), bytes("count=0,bytes=0"), Acl.OPEN);
+        changes.add(WriteCommands.persistent(Quota.usagePath(rooted), bytes("count=0,bytes=0"), acl));
+        try {
+            shell.await(client.multi(changes));
+            return true;
+        } catch (RequestException e) {
+            if (e.is(Failure.NO_NODE) || e.is(Failure.NODE_EXISTS)) {
+                return false;
+            }
+            throw e.is(Failure.NO_AUTH) && !shell.isZkCli()
+                    ? WriteCommands.forbidden("create", String.valueOf(e.path()), e, shell)
+                    : e;
+        }
+    }
+
+    /// The nearest ACL that protects `node` or a parent in the system tree. With an open ACL, which ZooKeeper's
+    /// command line gives them, anybody could lift the limits.
+    private List<Acl> inheritedAcl(String node) throws InterruptedException {
+        List<Acl> acl = shell.await(client.getAcl(node)).acl();
+        if (AclEntry.hidesDigests(acl)) {
+            throw new CommandException("Nothing was changed. A new quota gets the ACL of " + node
+                    + ", and only a user with the permission admin can read all of that ACL.");
+        }
+        return acl.equals(Acl.OPEN) && !node.equals(Quota.ROOT) ? inheritedAcl(ZnodePath.parent(node)) : acl;
+    }
+
+    private Optional<Stat> stat(String node) throws InterruptedException {
+        return shell.await(client.exists(node, false));
     }
 
     private void warn(QuotaText limits) throws InterruptedException {
@@ -125,9 +180,13 @@ final class ZnodeQuota {
         QuotaText limits = read(Quota.limitsPath(rooted));
         QuotaText usage = read(Quota.usagePath(rooted));
         if (limits == null || usage == null) {
+            String above = limitedParent();
             new Output(shell)
                     .done(
-                            "There is no quota for " + path + ". `setquota` sets one.",
+                            above == null
+                                    ? "There is no quota for " + path + ". `setquota` sets one."
+                                    : path + " counts towards the quota of " + above + ". `listquota "
+                                            + shell.quoted(above) + "` shows it.",
                             new Fields().with("path", path).with("quota", null));
             return;
         }
@@ -181,33 +240,39 @@ final class ZnodeQuota {
         return true;
     }
 
-    /// Also deletes parents in the system tree that are empty afterwards.
+    /// Also deletes the parents in the system tree that become empty. In one multi: the user may have the permission
+    /// for only some of these znodes.
     ///
     /// @return whether there was a quota
     boolean delete() throws InterruptedException {
-        if (shell.await(client.exists(Quota.limitsPath(rooted), false)).isEmpty()) {
+        if (stat(Quota.limitsPath(rooted)).isEmpty()) {
             return false;
         }
-        deleteIfThere(Quota.limitsPath(rooted));
-        deleteIfThere(Quota.usagePath(rooted));
-        for (String node = Quota.ROOT + rooted; node.length() > Quota.ROOT.length(); node = ZnodePath.parent(node)) {
-            if (!deleteIfThere(node)) {
-                break;
-            }
+        List<String> nodes = new ArrayList<>(List.of(Quota.limitsPath(rooted)));
+        if (stat(Quota.usagePath(rooted)).isPresent()) {
+            nodes.add(Quota.usagePath(rooted));
         }
-        return true;
-    }
-
-    /// @return whether it does not exist any more
-    private boolean deleteIfThere(String node) throws InterruptedException {
+        String node = Quota.ROOT + rooted;
+        int deletedChildren = nodes.size();
+        while (node.length() > Quota.ROOT.length()
+                && stat(node).map(Stat::numChildren).orElse(0) == deletedChildren) {
+            nodes.add(node);
+            node = ZnodePath.parent(node);
+            deletedChildren = 1;
+        }
         try {
-            shell.await(client.delete(node, -1));
+            shell.await(client.multi(nodes.stream()
+                    .<Request>map(each -> new Request.Delete(each, Client.ANY_VERSION))
+                    .toList()));
             return true;
         } catch (RequestException e) {
             if (e.is(Failure.NO_NODE) || e.is(Failure.NOT_EMPTY)) {
-                return e.is(Failure.NO_NODE);
+                // Another client has changed a quota meanwhile.
+                return delete();
             }
-            throw e;
+            throw e.is(Failure.NO_AUTH) && !shell.isZkCli()
+                    ? WriteCommands.forbidden("delete", String.valueOf(e.path()), e, shell)
+                    : e;
         }
     }
 

@@ -6,6 +6,10 @@ import io.quorate.command.ClientConfiguration;
 
 /// The error messages for failed requests.
 public final class FailureText {
+    /// Servers accept every password for `digest`, so a typing error shows only as a missing permission.
+    public static final String LOGIN_ADVICE =
+            "Log in with `addauth digest USER:PASSWORD`. If you have, check the password.";
+
     private FailureText() {}
 
     /// As ZooKeeper's command line has them. Scripts match them, including the blanks before colons.
@@ -46,13 +50,14 @@ public final class FailureText {
         String path = e.path() == null ? "the request" : e.path();
         String detail = e.detail() == null ? "" : " (" + e.detail() + ")";
         return switch (failure) {
-            case NO_NODE -> "There is no znode " + path + ".";
+            case NO_NODE ->
+                path.equals("/")
+                        ? "The chroot of the connect string does not exist."
+                        : "There is no znode " + path + ".";
             case NODE_EXISTS -> path + " exists already. `set` changes its data.";
             case NOT_EMPTY -> path + " has children. `rm -r` deletes them too.";
             case NO_CHILDREN_FOR_EPHEMERALS -> "The parent of " + path + " is ephemeral and cannot have children.";
-            case NO_AUTH ->
-                "No permission for " + path
-                        + ". `getAcl` shows who has it; log in with `addauth digest USER:PASSWORD`.";
+            case NO_AUTH -> "No permission for " + path + ". `getAcl` shows who has it. " + LOGIN_ADVICE;
             case BAD_VERSION -> path + " has another version. `stat` shows the current one.";
             case NOT_READ_ONLY -> "The server is read-only, as it has no quorum. Nothing was changed.";
             case INVALID_ACL ->

@@ -37,10 +37,20 @@ public final class Arguments {
                     : arguments.wrong("`" + command.name() + "` needs more arguments.");
         }
         if (count > limits.max() && currentZnode != null) {
-            throw arguments.wrong("Too many arguments: " + String.join(" ", arguments.from(limits.max()))
-                    + ". Quote an argument that contains blanks.");
+            throw arguments.tooMany();
         }
         return arguments;
+    }
+
+    /// The words for which the command has no use. Only `zkCli.sh` gets this far with such words.
+    public List<String> surplus() {
+        return from(command.words().max());
+    }
+
+    /// The error for {@link #surplus} words.
+    public CommandException tooMany() {
+        return wrong(
+                "Too many arguments: " + String.join(" ", surplus()) + ". Quote an argument that contains blanks.");
     }
 
     /// The same with at most `count` words.
@@ -58,6 +68,12 @@ public final class Arguments {
         return more;
     }
 
+    public Arguments withWord(String word) {
+        Arguments more = firstWords(count());
+        more.words.add(word);
+        return more;
+    }
+
     public boolean has(String flag) {
         return flags.containsKey(flag);
     }
@@ -65,6 +81,18 @@ public final class Arguments {
     @Nullable
     public String value(String flag) {
         return flags.get(flag);
+    }
+
+    /// The flags and their values, as words of a command.
+    public List<String> flagWords() {
+        List<String> typed = new ArrayList<>();
+        for (Flag flag : command.flags()) {
+            String value = flags.get(flag.name());
+            if (value != null) {
+                typed.addAll(flag.takesValue() ? List.of("-" + flag.name(), value) : List.of("-" + flag.name()));
+            }
+        }
+        return typed;
     }
 
     /// A version that must match, from `-v`.

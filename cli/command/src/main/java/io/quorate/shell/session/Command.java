@@ -25,7 +25,7 @@ public record Command(
         void run(Arguments arguments, ShellSession shell) throws InterruptedException;
     }
 
-    /// How many words, other than flags, a command takes. `zkCli.sh` ignores further ones.
+    /// How many words, other than flags, a command takes.
     public record WordLimits(int min, int max) {}
 
     public static Builder named(String name, String syntax) {

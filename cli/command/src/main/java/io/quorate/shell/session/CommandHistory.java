@@ -1,9 +1,12 @@
 package io.quorate.shell.session;
 
+import io.quorate.auth.DigestScheme;
 import io.quorate.command.CommandException;
 import io.quorate.model.NearestName;
+import io.quorate.model.ShellWord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /// The lines typed in this run of the shell, numbered from 0. They are kept in memory only, as those of `zkCli.sh`
 /// contain passwords. `quorate shell` leaves out lines with credentials.
@@ -12,6 +15,9 @@ public final class CommandHistory {
 
     /// Older lines are dropped; their numbers are not reused.
     private static final int MAX_LINES = 10_000;
+
+    /// With a user, and a password or its hash.
+    private static final Pattern ACL_ENTRY = Pattern.compile("\\b(?:digest|auth):([^:,\\s]+:[^:]+):");
 
     private final ShellStyle style;
     private final List<String> lines = new ArrayList<>();
@@ -24,7 +30,8 @@ public final class CommandHistory {
     /// Whether a line has credentials, also if its command is misspelt.
     public static boolean hasCredentials(String line) {
         String first = line.strip().split("\\s", 2)[0].replaceAll("[\"']", "");
-        return NearestName.of(first, List.of("addauth")) != null;
+        return NearestName.of(first, List.of("addauth")) != null
+                || ACL_ENTRY.matcher(line).results().anyMatch(entry -> !DigestScheme.hasHash(entry.group(1)));
     }
 
     public void add(String line) {
@@ -36,6 +43,11 @@ public final class CommandHistory {
             forgotten++;
         }
         lines.add(line);
+    }
+
+    /// Writes a word of an advised command for where the user types: at this shell's prompt, or in a POSIX shell.
+    public String quoted(String word) {
+        return count() > 0 ? LineSplitter.quoted(word, style) : ShellWord.quoted(word);
     }
 
     /// The number of lines so far.

@@ -33,6 +33,17 @@ public final class LineSplitter {
         return words.stream().map(Word::text).toList();
     }
 
+    /// Writes `word` so that {@link #split} reads it back. In `zkCli.sh`, a word with blanks cannot have both quotes.
+    static String quoted(String word, ShellStyle style) {
+        if (word.matches("[^\"'].*") && word.chars().noneMatch(Character::isWhitespace)) {
+            return word;
+        }
+        if (word.indexOf('\'') < 0) {
+            return "'" + word + "'";
+        }
+        return '"' + (style == ShellStyle.QUORATE ? word.replaceAll("[\"\\\\]", "\\\\$0") : word) + '"';
+    }
+
     /// The words of a line that may be incomplete.
     public static List<Word> words(String line, boolean hasEscapes) {
         List<Word> words = new ArrayList<>();

@@ -108,6 +108,11 @@ public final class ShellSession implements AutoCloseable {
         return history;
     }
 
+    /// A word of an advised command, as the user has to type it.
+    public String quoted(String word) {
+        return history.quoted(word);
+    }
+
     /// Receives what the running command leaves out of a subtree. They are reported when it ends.
     public Omissions omissions() {
         return omissions;

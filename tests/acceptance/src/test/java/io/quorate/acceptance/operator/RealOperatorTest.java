@@ -44,7 +44,7 @@ final class RealOperatorTest extends OnTestbed {
 
     @Test
     void sequencesKeepTheRules() throws Exception {
-        Path lastRelease = ReleaseBuild.all().getLast().home();
+        Path lastRelease = ReleaseBuild.last().home();
         Path _ = Archive.unpackedOnce();
         List<Callable<Result>> runs = seeds().stream()
                 .<Callable<Result>>map(seed -> () -> runAndCompare(Sequence.of(seed), lastRelease))

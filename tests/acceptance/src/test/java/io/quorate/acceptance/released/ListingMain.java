@@ -11,9 +11,9 @@ import java.util.TreeSet;
 ///
 ///     api JAR...
 ///     json SOURCE < TEXT
-///     server QUESTIONS VERSION CLIENT_PORT ADMIN_PORT
-///     commands QUESTIONS VERSION CLIENT_PORT HOME DIRECTORY
-///     exits QUESTIONS VERSION CLIENT_PORT HOME DIRECTORY
+///     server QUESTIONS CLIENT_PORT ADMIN_PORT
+///     commands QUESTIONS CLIENT_PORT HOME DIRECTORY
+///     exits QUESTIONS CLIENT_PORT HOME DIRECTORY
 final class ListingMain {
     private ListingMain() {}
 
@@ -30,14 +30,14 @@ final class ListingMain {
             return new TreeSet<>(
                     JsonFields.of(words.get(1), new String(System.in.readAllBytes(), StandardCharsets.UTF_8)));
         }
-        Queries queries = new Queries(Path.of(words.get(1)), words.get(2));
-        int clientPort = Integer.parseInt(words.get(3));
+        Queries queries = new Queries(Path.of(words.get(1)));
+        int clientPort = Integer.parseInt(words.get(2));
         if (kind.equals("server")) {
-            return new ServerListing(clientPort, Integer.parseInt(words.get(4)), queries).ask();
+            return new ServerListing(clientPort, Integer.parseInt(words.get(3)), queries).ask();
         }
         var commands = new CommandListing(
+                Path.of(words.get(3)),
                 Path.of(words.get(4)),
-                Path.of(words.get(5)),
                 clientPort,
                 queries,
                 command -> command.with("SERVER_JVMFLAGS", "-XX:TieredStopAtLevel=1"));

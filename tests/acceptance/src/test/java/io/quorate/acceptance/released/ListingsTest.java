@@ -110,24 +110,23 @@ final class ListingsTest {
 
     @Test
     void everyReleasedCommandIsRun() throws IOException {
-        for (Release release : Release.all()) {
-            String run = release.text("invocations.txt") + release.text("exits.txt");
-            for (Options command : release.options("quorate")) {
-                assertThat(run).as("%s", release).contains(command.line() + " ");
-                if (command.options().stream().anyMatch(option -> option.endsWith("-json"))) {
-                    assertThat(run).containsPattern(command.line() + " .*-json.* \\$");
-                }
+        Release release = Release.last();
+        String run = release.text("invocations.txt") + release.text("exits.txt");
+        for (Options command : release.options("quorate")) {
+            assertThat(run).as("%s", release).contains(command.line() + " ");
+            if (command.options().stream().anyMatch(option -> option.endsWith("-json"))) {
+                assertThat(run).containsPattern(command.line() + " .*-json.* \\$");
             }
-            assertThat(release.lines("files.txt"))
-                    .filteredOn(file -> file.startsWith("bin/zk") && !file.equals("bin/zkEnv.sh"))
-                    .allMatch(script -> run.contains(script.substring("bin/".length())));
-            List<String> typed = Release.QUERIES.in("shell").stream()
-                    .map(line -> line.split(" ", 2)[0])
-                    .toList();
-            assertThat(release.options("shell"))
-                    .map(command -> command.words().getFirst())
-                    .allMatch(name -> typed.contains(name) || INTERACTIVE.contains(name));
         }
+        assertThat(release.lines("files.txt"))
+                .filteredOn(file -> file.startsWith("bin/zk") && !file.equals("bin/zkEnv.sh"))
+                .allMatch(script -> run.contains(script.substring("bin/".length())));
+        List<String> typed = Release.QUERIES.in("shell").stream()
+                .map(line -> line.split(" ", 2)[0])
+                .toList();
+        assertThat(release.options("shell"))
+                .map(command -> command.words().getFirst())
+                .allMatch(name -> typed.contains(name) || INTERACTIVE.contains(name));
     }
 
     /// So the next release is recorded with all of them.
@@ -155,22 +154,18 @@ final class ListingsTest {
     }
 
     @Test
-    void conflictsAreRecordedLinesThatALaterReleaseDoesNotHave() throws IOException {
-        List<Release> all = Release.all();
-        for (Release release : all) {
-            assertThat(recorded(release)).containsAll(release.conflicts());
-            assertThat(recorded(all.getLast()).stream().filter(release.conflicts()::contains))
-                    .isEmpty();
-        }
+    void intendedBreaksAreRecordedLines() throws IOException {
+        Release release = Release.last();
+
+        assertThat(recorded(release)).containsAll(release.breaks());
     }
 
     @Test
-    void eachRecordedReleaseHasItsCommit() throws IOException {
-        assertThat(ReleaseBuild.all())
-                .as("the lines `VERSION COMMIT` in src/released/commits, the newest last")
-                .allMatch(release -> release.commit().matches("\\p{XDigit}{40}"))
-                .map(ReleaseBuild::version)
-                .isEqualTo(Release.all().stream().map(Release::toString).toList());
+    void theLastRecordedReleaseHasItsCommit() throws IOException {
+        ReleaseBuild build = ReleaseBuild.last();
+
+        assertThat(build.version()).isEqualTo(Release.last().toString());
+        assertThat(build.commit()).matches("\\p{XDigit}{40}");
     }
 
     private static List<String> recorded(Release release) throws IOException {

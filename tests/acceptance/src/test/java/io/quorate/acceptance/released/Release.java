@@ -4,44 +4,46 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.Flavor;
-import io.quorate.acceptance.harness.Variants;
 import io.quorate.harness.Command;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// The recorded files of one release.
+/// The recorded files of one release: its data, and for the last release also its lists and its program.
 record Release(Path folder) {
     static final Path FOLDERS = Archive.CHECKOUT.resolve("tests/acceptance/src/released");
 
     private static final String PROGRAM = "program.jar";
-    private static final String CONFLICTS = "conflicts.txt";
+    private static final String BREAKS = "breaks.txt";
 
     /// The requests and commands for this build.
-    static final Queries QUERIES = new Queries(FOLDERS.resolve("program"), Queries.TODAY);
+    static final Queries QUERIES = new Queries(FOLDERS.resolve("program"));
 
-    static List<Release> all() {
+    /// The oldest is the first.
+    static List<Release> all() throws IOException {
         try (Stream<Path> folders = Files.list(FOLDERS)) {
-            return folders.filter(folder -> Files.exists(folder.resolve(PROGRAM)))
+            return folders.filter(folder -> Files.exists(folder.resolve("alone.tar.gz")))
                     .map(Release::new)
-                    .sorted(Comparator.comparing(Release::toString, Queries::compare))
+                    .sorted(Comparator.comparing(Release::numbers, Arrays::compare))
                     .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot look into " + FOLDERS, e);
         }
     }
 
-    /// For tests that start a process per release. The long profile adds those in between.
-    static List<Release> oldestAndNewest() {
-        List<Release> all = all();
-        return Variants.of(List.of(all.getFirst(), all.getLast()), all.subList(1, all.size() - 1));
+    static Release last() throws IOException {
+        return all().getLast();
+    }
+
+    private int[] numbers() {
+        return Stream.of(toString().split("\\.", -1))
+                .mapToInt(Integer::parseInt)
+                .toArray();
     }
 
     Path file(String name) {
@@ -99,24 +101,20 @@ record Release(Path folder) {
                 .toList();
     }
 
-    /// The lines of `conflicts.txt`: recorded lines that a later release contradicts.
-    List<String> conflicts() throws IOException {
-        return !Files.exists(file(CONFLICTS))
-                ? List.of()
-                : lines(CONFLICTS).stream()
-                        .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                        .toList();
+    /// The recorded lines that this build breaks on purpose.
+    List<String> breaks() throws IOException {
+        return new Queries(folder).in(BREAKS);
     }
 
-    /// Expects that today's listing has every recorded line, except conflicts.
+    /// Expects that today's listing has every recorded line, except those in `breaks.txt`.
     void expectKept(List<String> recorded, Collection<String> today) throws IOException {
         assertThat(recorded).isNotEmpty();
-        expectOnlyConflicts(JsonFields.missing(recorded, today));
+        expectIntended(JsonFields.missing(recorded, today));
     }
 
-    void expectOnlyConflicts(List<String> breaks) throws IOException {
-        List<String> conflicts = conflicts();
-        assertThat(breaks.stream().filter(line -> !conflicts.contains(line)))
+    void expectIntended(List<String> broken) throws IOException {
+        List<String> intended = breaks();
+        assertThat(broken.stream().filter(line -> !intended.contains(line)))
                 .as("what %s had and this build has not", this)
                 .isEmpty();
     }

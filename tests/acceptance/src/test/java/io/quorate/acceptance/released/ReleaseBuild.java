@@ -9,29 +9,24 @@ import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
 
-/// An earlier release whose servers tests can run: a line of `src/released/commits`.
+/// The last release, whose servers tests can run. `src/released/last` has its version and commit.
 public record ReleaseBuild(String version, String commit) {
     /// Followed by a version, it names the unpacked archive of that release.
     private static final String PROPERTY = "acceptance.release.";
 
-    /// The arguments are the checkout, the commit and the target. Without an installed Maven, it needs today's
-    /// wrapper.
+    /// The arguments are the checkout, the commit and the target.
     private static final String BUILD = """
             set -e -o pipefail
             git -C "$1" archive "$2" | tar -x
-            command -v mvn >/dev/null || cp -R "$1/mvnw" "$1/.mvn" .
             ./quorate dist
             tar -xzf dist/target/quorate-*.tar.gz -C "$3" --strip-components=1
             """;
 
-    /// The newest is the last.
-    public static List<ReleaseBuild> all() throws IOException {
-        return Files.readAllLines(Release.FOLDERS.resolve("commits")).stream()
-                .map(line -> line.split(" ", -1))
-                .map(words -> new ReleaseBuild(words[0], words[1]))
-                .toList();
+    public static ReleaseBuild last() throws IOException {
+        String[] words =
+                Files.readString(Release.FOLDERS.resolve("last")).strip().split(" ", 2);
+        return new ReleaseBuild(words[0], words[1]);
     }
 
     /// The unpacked archive: the one that the property names, or else one that is built once from the commit.

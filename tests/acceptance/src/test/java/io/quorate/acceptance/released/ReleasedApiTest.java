@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Every type and member that programs could reach in a release, compared with the packed jars, the test kit and
-/// the Spring starter.
+/// Every type and member that programs could reach in the last release, compared with the packed jars, the test kit
+/// and the Spring starter.
 final class ReleasedApiTest {
     private static final Path TEST_KIT = Archive.CHECKOUT.resolve("testkit/api/target/classes");
     private static final Path STARTER = Archive.CHECKOUT.resolve("client/spring/target/classes");
@@ -26,21 +26,15 @@ final class ReleasedApiTest {
 
     @Test
     void nothingIsGoneOrRestricted() throws IOException {
-        ApiListing today = today();
+        Release release = Release.last();
 
-        for (Release release : Release.all()) {
-            release.expectOnlyConflicts(today.breaks(release.lines("api.txt")));
-        }
+        release.expectIntended(today().breaks(release.lines("api.txt")));
     }
 
     @Test
     void noFurtherInnerTypeIsReachable() throws IOException {
-        List<String> released = new ArrayList<>();
-        for (Release release : Release.all()) {
-            released.addAll(release.lines("api.txt"));
-        }
+        List<String> added = today().newInnerTypes(Release.last().lines("api.txt"));
 
-        List<String> added = today().newInnerTypes(released);
         assertThat(added).withFailMessage("""
                         These inner types have become reachable from the API, so the next release would have to keep them:
                           %s

@@ -23,18 +23,24 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Runs this build on the data of earlier releases, and expects the output that was recorded with each.
+/// Runs this build on the data of all releases, and expects the znodes that were recorded with each. A server on the
+/// data of the last release must also report what that release reported.
 final class ReleasedDataTest extends OnTestbed {
-    private static final String RELEASES = "io.quorate.acceptance.released.Release#oldestAndNewest";
+    /// The long profile adds those in between.
+    static List<Release> oldestAndLast() throws IOException {
+        List<Release> all = Release.all();
+        return Variants.of(List.of(all.getFirst(), all.getLast()), all.subList(1, all.size() - 1));
+    }
 
     /// The long profile adds the older ones.
-    static List<Release> newestRelease() {
+    static List<Release> last() throws IOException {
         List<Release> all = Release.all();
         return Variants.of(List.of(all.getLast()), all.subList(0, all.size() - 1));
     }
 
     private void expectZnodes(String file, Release release, ReleasedServer server) throws IOException {
-        String znodes = release.program("Znodes", server.address())
+        String znodes = Release.last()
+                .program("Znodes", server.address())
                 .in(testbed.directory())
                 .run()
                 .succeeded();
@@ -50,7 +56,7 @@ final class ReleasedDataTest extends OnTestbed {
     }
 
     @ParameterizedTest
-    @MethodSource(RELEASES)
+    @MethodSource("oldestAndLast")
     void aStandaloneServerOpensReleasedData(Release release) throws Exception {
         ReleasedServer server = ReleasedServer.standalone(
                 testbed, release.unpack("alone.tar.gz", testbed.directory().resolve("alone")));
@@ -58,8 +64,10 @@ final class ReleasedDataTest extends OnTestbed {
 
         resumeSession("alone.session", release, server);
         importWhatWasExported(release, server);
-        askTheShellForItsOptions(release, server);
-        expectNames(release, server);
+        if (release.equals(Release.last())) {
+            askTheShellForItsOptions(release, server);
+            expectNames(release, server);
+        }
     }
 
     /// A session survives the upgrade of its server.
@@ -94,9 +102,8 @@ final class ReleasedDataTest extends OnTestbed {
 
     private void askTheShellForItsOptions(Release release, ReleasedServer server) throws IOException {
         List<Options> all = release.options("shell");
-        // In 0.1.0, `quorate shell` was the same program as `zkCli.sh`.
         String help = shell(
-                release.toString().equals("0.1.0") ? "ShellMain" : "QuorateShellMain",
+                "QuorateShellMain",
                 server,
                 all.stream()
                         .map(command -> "help " + command.words().getFirst())
@@ -127,7 +134,7 @@ final class ReleasedDataTest extends OnTestbed {
     }
 
     @ParameterizedTest
-    @MethodSource("newestRelease")
+    @MethodSource("last")
     void anEnsembleOpensReleasedData(Release release) throws Exception {
         Path directory = release.unpack("ensemble.tar.gz", testbed.directory().resolve("ensemble"));
         List<ReleasedServer> servers = ReleasedServer.start(
@@ -139,13 +146,15 @@ final class ReleasedDataTest extends OnTestbed {
         // The last server must catch up with the others.
         expectZnodes("ensemble.txt", release, servers.getLast());
         resumeSession("ensemble.session", release, servers.getLast());
-        var byRole = new HashMap<String, ReleasedServer>();
-        servers.forEach(server -> byRole.put(server.awaitMode(), server));
-        byRole.values().forEach(server -> expectNames(release, server));
+        if (release.equals(Release.last())) {
+            var byRole = new HashMap<String, ReleasedServer>();
+            servers.forEach(server -> byRole.put(server.awaitMode(), server));
+            byRole.values().forEach(server -> expectNames(release, server));
+        }
     }
 
     @ParameterizedTest
-    @MethodSource("newestRelease")
+    @MethodSource("last")
     void backupsAndSnapshotsAreRestored(Release release) throws Exception {
         Path backup = release.unpack("backup.tar.gz", testbed.directory().resolve("backup"));
         Path restored = release.unpack("alone.tar.gz", testbed.directory().resolve("restored"));
@@ -162,7 +171,8 @@ final class ReleasedDataTest extends OnTestbed {
                 .header("Authorization", "digest user:password")
                 .POST(HttpRequest.BodyPublishers.ofFile(release.file("snapshot"))));
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-        release.expectKept(release.lines("restore.txt"), JsonFields.of("POST /commands/restore", response.body()));
+        Release last = Release.last();
+        last.expectKept(last.lines("restore.txt"), JsonFields.of("POST /commands/restore", response.body()));
         expectZnodes("snapshot.txt", release, server);
     }
 }

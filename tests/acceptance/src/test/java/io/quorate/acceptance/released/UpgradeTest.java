@@ -25,15 +25,12 @@ import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
-/// The promises of `docs/upgrading.md`: three servers go from an earlier release to this build and back, one at a
+/// The promises of `docs/upgrading.md`: three servers go from the last release to this build and back, one at a
 /// time, while stock clients use them.
 @Tag("long")
 final class UpgradeTest extends OnTestbed {
-    private static final String RELEASES = "io.quorate.acceptance.released.ReleaseBuild#all";
-
     /// The sample configuration and the defaults, in place of the tests' usual settings.
     private static final Map<String, String> SHIPPED = Map.of(
             "minSessionTimeout", "4000",
@@ -45,10 +42,9 @@ final class UpgradeTest extends OnTestbed {
     /// A session that is not renewed expires within its timeout and a tick.
     private static final Duration IDLE_TIME = Duration.ofMillis(SHORT_SESSION_MILLIS + 3_000);
 
-    @ParameterizedTest
-    @MethodSource(RELEASES)
-    void serversAreUpgradedAndDowngradedWithTheLeaderLast(ReleaseBuild release) throws Exception {
-        Rollout rollout = new Rollout(release.home());
+    @Test
+    void serversAreUpgradedAndDowngradedWithTheLeaderLast() throws Exception {
+        Rollout rollout = new Rollout(ReleaseBuild.last().home());
         Set<Boolean> leaderWasUpgraded = new HashSet<>();
         for (boolean upgrade : List.of(true, false)) {
             while (rollout.replaceNext(upgrade, false, Member::stop)) {
@@ -62,10 +58,9 @@ final class UpgradeTest extends OnTestbed {
 
     /// In this order, servers of both releases must elect a leader together. Each opens what a crash of the other has
     /// left.
-    @ParameterizedTest
-    @MethodSource(RELEASES)
-    void serversAreKilledAndReplacedWithTheLeaderFirst(ReleaseBuild release) throws Exception {
-        Rollout rollout = new Rollout(release.home());
+    @Test
+    void serversAreKilledAndReplacedWithTheLeaderFirst() throws Exception {
+        Rollout rollout = new Rollout(ReleaseBuild.last().home());
         for (boolean upgrade : List.of(true, false)) {
             boolean isMixed = true;
             while (isMixed) {

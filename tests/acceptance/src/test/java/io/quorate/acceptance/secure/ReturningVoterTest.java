@@ -23,7 +23,7 @@ final class ReturningVoterTest extends OnTestbed {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theVoterWithTheSmallestIdReturnsWithOtherSoftware(boolean isZooKeeper) throws Exception {
-        Path lastRelease = ReleaseBuild.all().getLast().home();
+        Path lastRelease = ReleaseBuild.last().home();
         Ensemble ensemble = QuorumTls.configureWithHosts(
                 testbed.ensemble(
                         new Ensemble.Plan(Collections.nCopies(3, Flavor.QUORATE), 3, Set.of()),

@@ -22,7 +22,7 @@ final class SoakTest extends OnTestbed {
     void everyPromiseHoldsAndNoResourceGrows() throws Exception {
         long seed = Long.parseLong(System.getProperty("soak.seed", "1"));
         Duration length = Duration.ofMinutes(Integer.parseInt(System.getProperty("soak.minutes", "5")));
-        new Soak(testbed, seed, length).run(ReleaseBuild.all().getLast().home());
+        new Soak(testbed, seed, length).run(ReleaseBuild.last().home());
     }
 
     @Test

@@ -63,9 +63,16 @@ public record Sasl(Login login, @Nullable String principal, String service, bool
         if (principal != null) {
             return principal;
         }
-        String host = canonical
-                ? (address == null ? InetAddress.getByName(server.host()) : address).getCanonicalHostName()
-                : server.host();
+        String host = server.host();
+        if (canonical) {
+            InetAddress connected = address == null ? InetAddress.getByName(host) : address;
+            host = canonicalOrGiven(connected.getCanonicalHostName(), connected, host);
+        }
         return service + "/" + host.toLowerCase(Locale.ROOT);
+    }
+
+    /// Without a PTR record, Java's canonical name is the address. Like ZooKeeper's client, keep the given name then.
+    static String canonicalOrGiven(String canonical, InetAddress address, String given) {
+        return canonical.equals(address.getHostAddress()) ? given : canonical;
     }
 }

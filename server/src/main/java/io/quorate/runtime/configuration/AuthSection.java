@@ -37,6 +37,9 @@ final class AuthSection {
     private boolean certificates;
     private boolean sasl;
 
+    /// Why a custom provider could not be loaded.
+    private @Nullable String missingProvider;
+
     AuthSection(ConfigValues values) {
         this.values = values;
     }
@@ -54,11 +57,37 @@ final class AuthSection {
         }
         certificates |=
                 secureClients || values.value("secureClientPort") != null || values.flag("client.portUnification");
-        sasl |= SaslSection.ofClients(values) != null || values.flag(SASL_REQUIRED);
+        boolean hasJaasSection = SaslSection.ofClients(values) != null;
+        sasl |= hasJaasSection || values.flag(SASL_REQUIRED);
         addBuiltIn();
         Schemes known = new Schemes(schemes);
-        return new AuthSettings(
-                skipAcl, known, required(known), values.flag("enableEagerACLCheck"), values.flag(HARDENED));
+        Set<String> required = required(known);
+        if (missingProvider != null && (required.contains("digest") || required.contains(CertificateScheme.NAME))) {
+            throw new InvalidConfigException(
+                    missingProvider + ". It may be meant to replace the scheme that clients must"
+                            + " use, which would admit more clients without it. Correct or remove its line");
+        }
+        if (!hasJaasSection) {
+            checkWithoutJaasSection(required);
+        }
+        return new AuthSettings(skipAcl, known, required, values.flag("enableEagerACLCheck"), values.flag(HARDENED));
+    }
+
+    /// A misspelt section or a half-written file looks like a server without SASL.
+    private void checkWithoutJaasSection(Set<String> required) throws InvalidConfigException {
+        String file = values.jaasFile();
+        boolean isUnused = file != null
+                && (!values.flag("quorum.auth.enableSasl") || values.value("quorum.auth.secretPath") != null);
+        String problem = file == null
+                ? "No JAAS file is named with -Djava.security.auth.login.config"
+                : "The JAAS file " + file + " has no section " + values.text(SaslSection.SECTION);
+        if (isUnused && required.contains("digest") && commaSeparated(SCHEMES).isEmpty()) {
+            throw new InvalidConfigException(problem + ", so " + HARDENED
+                    + "=true would admit any digest login. Add the" + " section, or set " + SCHEMES + "=digest");
+        }
+        if (isUnused || required.contains(SaslScheme.NAME) || (sasl && file != null)) {
+            values.warn(problem + ", so no client can log in with SASL.");
+        }
     }
 
     /// The class names of ZooKeeper's providers select the built-in schemes of this server.
@@ -75,7 +104,8 @@ final class AuthSection {
                 try {
                     schemes.add(new CustomScheme(SchemeLoader.load(key, name, schemes)));
                 } catch (InvalidConfigException e) {
-                    // As in ZooKeeper. This is safe: without the scheme, no client gains the identities of its ACLs.
+                    // As in ZooKeeper. Without the scheme, no client gains the identities of its ACLs.
+                    missingProvider = name.startsWith("org.apache.zookeeper.") ? missingProvider : e.getMessage();
                     values.warn(e.getMessage() + ". The server starts without this scheme.");
                 }
             }
@@ -119,7 +149,10 @@ final class AuthSection {
         Set<String> words = commaSeparated(SCHEMES);
         boolean hardened = values.flag(HARDENED);
         if (!values.flag(ENFORCED, hardened)) {
-            if (!words.isEmpty()) {
+            if (!words.isEmpty() && values.value(ENFORCED) == null) {
+                throw new InvalidConfigException(SCHEMES + " has no effect without " + ENFORCED
+                        + "=true: set that, or set it to false to admit clients without a login");
+            } else if (!words.isEmpty()) {
                 values.warn(SCHEMES + " has no effect without " + ENFORCED + "=true.");
             }
             return Set.of();
@@ -144,7 +177,7 @@ final class AuthSection {
     }
 
     /// With `digest`, a client can choose any identity, so it is required only if no stronger scheme is enabled.
-    private Set<String> strongestSchemes() {
+    private Set<String> strongestSchemes() throws InvalidConfigException {
         Set<String> words = new LinkedHashSet<>();
         if (certificates) {
             words.add(CertificateScheme.NAME);
@@ -153,11 +186,11 @@ final class AuthSection {
             words.add(SaslScheme.NAME);
         }
         if (words.isEmpty() && !digest) {
-            values.warn(HARDENED + "=true cannot require clients to authenticate: digest is disabled, and there is"
-                    + " neither TLS with client certificates nor SASL. Enable one, or name a scheme in " + SCHEMES
-                    + ".");
+            throw new InvalidConfigException(HARDENED
+                    + "=true cannot require clients to authenticate: digest is disabled, and there is"
+                    + " neither TLS with client certificates nor SASL. Enable one, or name a scheme in " + SCHEMES);
         }
-        return words.isEmpty() && digest ? Set.of("digest") : words;
+        return words.isEmpty() ? Set.of("digest") : words;
     }
 
     private Set<String> commaSeparated(String key) {

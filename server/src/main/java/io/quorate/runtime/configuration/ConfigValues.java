@@ -120,6 +120,12 @@ final class ConfigValues {
         return written == null ? null : ValueSyntax.read(name, written, this::warn);
     }
 
+    /// The JAAS file that the system properties name; null if there is none.
+    @Nullable
+    String jaasFile() {
+        return system.getProperty("java.security.auth.login.config");
+    }
+
     /// Returns the value or the default; empty if there is neither.
     String text(String key) {
         String value = value(key);
@@ -183,7 +189,7 @@ final class ConfigValues {
                 throw new InvalidConfigException(
                         "Invalid option " + value + " for " + key + ". Choose 'true' or 'false.'");
             }
-            if (declared.is(Trait.STRICT)) {
+            if (declared.is(Trait.STRICT) || Guards.mustNotBeFalse(key, value)) {
                 throw new InvalidConfigException(invalidValue(key, value, "true or false"));
             }
             warn(invalidValue(key, value, "true or false") + ". Using false, as ZooKeeper does.");

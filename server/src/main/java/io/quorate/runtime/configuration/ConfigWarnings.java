@@ -5,11 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Warns once about each key that has no effect, whether it is set in the file or as a system property.
+/// Warns once about each key that has no effect, whether it is set in the file or as a system property. Refuses
+/// one that is meant as a {@link Guards guard}.
 final class ConfigWarnings {
     private static final String CLIENT_KEY_STORE_PREFIX = "ssl.client.keyStore.";
 
@@ -30,27 +32,32 @@ final class ConfigWarnings {
             "shuffle",
             "jmx.");
 
-    /// Many guides for Kafka have it, but no release of ZooKeeper reads it.
+    /// No release of ZooKeeper reads it. It is no guard: Bitnami's image writes it into each file with SASL, whose
+    /// znodes ACLs protect.
     private static final String REQUIRED_SCHEME = "requireClientAuthScheme";
 
     private final ConfigValues values;
+    private final Guards guards;
     private final boolean requiresLogin;
     private final List<String> ignoredKeys = new ArrayList<>();
 
-    private ConfigWarnings(ConfigValues values, boolean requiresLogin) {
+    private ConfigWarnings(ConfigValues values, Guards guards, boolean requiresLogin) {
+        this.guards = guards;
         this.requiresLogin = requiresLogin;
         this.values = values;
     }
 
-    static void collect(ConfigValues values, Map<String, String> entries, Properties system, boolean requiresLogin) {
-        ConfigWarnings warnings = new ConfigWarnings(values, requiresLogin);
-        entries.forEach((key, value) -> {
+    static void collect(ConfigValues values, Map<String, String> entries, Properties system, boolean requiresLogin)
+            throws InvalidConfigException {
+        ConfigWarnings warnings = new ConfigWarnings(values, new Guards(values, entries), requiresLogin);
+        for (Map.Entry<String, String> entry : entries.entrySet()) {
+            String key = entry.getKey();
             if (key.startsWith(KnownKeys.PREFIX) && !key.endsWith(REQUIRED_SCHEME)) {
-                warnings.checkPrefixedKey(key, KnownKeys.withoutPrefix(key));
+                warnings.checkPrefixedKey(key, KnownKeys.withoutPrefix(key), entry.getValue());
             } else {
-                warnings.checkKey(key, key, value);
+                warnings.checkKey(key, key, entry.getValue());
             }
-        });
+        }
         for (String name : new TreeSet<>(system.stringPropertyNames())) {
             String key = KnownKeys.withoutPrefix(name);
             if (!key.equals(name) && !entries.containsKey(key) && !startsWithAny(NON_SERVER_PREFIXES, key)) {
@@ -64,25 +71,26 @@ final class ConfigWarnings {
     }
 
     /// ZooKeeper ignores a prefixed key in the file, because it adds the prefix a second time.
-    private void checkPrefixedKey(String name, String key) {
+    private void checkPrefixedKey(String name, String key, String value) throws InvalidConfigException {
         if (values.prefixedKeys().contains(key)) {
             values.warn(name + " takes effect because it restricts access, but ZooKeeper ignores it: remove the prefix"
                     + " and write " + key + ".");
         } else {
-            values.warn(name + " has no effect in the file: remove the prefix and write " + key + ".");
+            String meant = KnownKeys.isSupported(key) ? key : Objects.requireNonNullElse(KnownKeys.nearest(key), key);
+            warnOrRefuse(meant, value, name + " has no effect in the file: remove the prefix and write " + meant + ".");
         }
     }
 
-    private void checkProperty(String key, String name, String value) {
+    private void checkProperty(String key, String name, String value) throws InvalidConfigException {
         if (ConfigLines.isMembership(key) || (KnownKeys.isSetting(key) && KnownKeys.is(Key.Trait.FILE_ONLY, key))) {
-            values.warn(name + " has no effect: " + key + " is read only from the configuration file.");
+            warnOrRefuse(key, value, name + " has no effect: " + key + " is read only from the configuration file.");
         } else {
             checkKey(key, name, value);
         }
     }
 
     /// @param name the key as the operator wrote it
-    private void checkKey(String key, String name, String value) {
+    private void checkKey(String key, String name, String value) throws InvalidConfigException {
         if (key.endsWith(REQUIRED_SCHEME) && !requiresLogin) {
             values.warn(
                     name
@@ -100,11 +108,18 @@ final class ConfigWarnings {
                     name + " is for clients; in a server's configuration it has no effect.");
         } else if (!KnownKeys.isSupported(key)) {
             String nearest = KnownKeys.nearest(key);
-            values.warn(
-                    nearest == null ? ConfigWarningKind.HARMLESS : ConfigWarningKind.GENERAL,
-                    name + " is not a known key and has no effect"
-                            + (nearest == null ? "." : "; did you mean " + name.replace(key, nearest) + "?"));
+            String unknown = name + " is not a known key and has no effect";
+            if (nearest == null) {
+                values.warn(ConfigWarningKind.HARMLESS, unknown + ".");
+            } else {
+                warnOrRefuse(nearest, value, unknown + "; did you mean " + name.replace(key, nearest) + "?");
+            }
         }
+    }
+
+    private void warnOrRefuse(String meant, String value, String problem) throws InvalidConfigException {
+        guards.checkIgnored(meant, value, problem);
+        values.warn(problem);
     }
 
     private static boolean isDisabled(String value) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// Reads the SASL keys. Users, passwords and Kerberos settings are in the JAAS configuration. These keys select
 /// its sections and define the rights of authenticated users.
 final class SaslSection {
-    private static final String SECTION = "sasl.serverconfig";
+    static final String SECTION = "sasl.serverconfig";
     private static final String RULES = "security.auth_to_local";
     private static final String SUPER = "super";
 

@@ -221,8 +221,10 @@ class AuthSectionTest {
 
     @Test
     void ineffectiveRequiredSchemesCauseAWarning() throws Exception {
-        assertThat(read("enforce.auth.schemes=digest").required()).isEmpty();
-        assertThat(warnings("enforce.auth.schemes=digest"))
+        assertThat(read("enforce.auth.schemes=digest", "enforce.auth.enabled=false")
+                        .required())
+                .isEmpty();
+        assertThat(warnings("enforce.auth.schemes=digest", "enforce.auth.enabled=false"))
                 .containsExactly("enforce.auth.schemes has no effect without enforce.auth.enabled=true.");
         assertThat(warnings("enforce.auth.enabled=true", "enforce.auth.schemes=ip"))
                 .containsExactly(

@@ -47,13 +47,6 @@ final class PrefixedKeysTest {
                         + " it: remove the prefix and write admin.tokenPath.");
     }
 
-    @Test
-    void hardenedWithoutAnySchemeIsReported() throws Exception {
-        assertThat(read("hardened=true\nDigestAuthenticationProvider.enabled=false\n")
-                        .warnings())
-                .anyMatch(warning -> warning.contains("cannot require clients to authenticate"));
-    }
-
     /// A new key is without effect until it gets a rule.
     @Test
     void onlyTheListedKeysTakeEffectOnTheirOwn() {

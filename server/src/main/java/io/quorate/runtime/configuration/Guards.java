@@ -1,0 +1,72 @@
+package io.quorate.runtime.configuration;
+
+import io.quorate.zab.quorum.ConfigLines;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The keys that keep strangers out. ZooKeeper ignores a mistake in their names or values, and runs open. This server
+/// does not start then.
+record Guards(ConfigValues values, Map<String, String> entries) {
+    private static final Set<String> OF_ALL_SERVERS = Set.of(
+            "hardened",
+            "enforce.auth.enabled",
+            "sessionRequireClientSASLAuth",
+            "clientPortAddress",
+            "secureClientPortAddress",
+            "admin.forceHttps",
+            "admin.needClientAuth",
+            "admin.tokenPath");
+
+    private static final Set<String> OF_MEMBERS = Set.of(
+            "sslQuorum",
+            "quorum.auth.enableSasl",
+            "quorum.auth.learnerRequireSasl",
+            "quorum.auth.serverRequireSasl",
+            "quorum.auth.secretPath");
+
+    /// Without its trust store, a port trusts all authorities of the JVM.
+    private static final Pattern OF_TLS_PORTS = Pattern.compile(
+            "(ssl\\.(?:quorum\\.)?)(?:(?:server\\.)?trustStore\\.location|clientHostnameVerification|crl|ocsp)");
+
+    private static final Pattern ON_BY_DEFAULT = Pattern.compile(".*\\.(hostnameVerification|need\\.client\\.auth)");
+
+    private static final Set<String> NO_RESTRICTION = Set.of("", "false", "no", "off", "0", "0.0.0.0", "::", "[::]");
+
+    /// Whether the server would be more open than intended if it read the invalid `value` of a flag as false.
+    static boolean mustNotBeFalse(String key, String value) {
+        return restricts(value)
+                && (OF_ALL_SERVERS.contains(key)
+                        || OF_TLS_PORTS.matcher(key).matches()
+                        || ON_BY_DEFAULT.matcher(key).matches());
+    }
+
+    /// Refuses a line that has no effect, if it stands for a guard that no other line sets.
+    ///
+    /// @param problem a sentence that says why the line has no effect
+    void checkIgnored(String key, String value, String problem) throws InvalidConfigException {
+        if (restricts(value) && applies(key) && values.value(key) == null) {
+            throw new InvalidConfigException(problem + " Without " + key + ", this server would be more open than"
+                    + " intended. Correct the setting, or remove it to start without that protection");
+        }
+    }
+
+    private boolean applies(String key) {
+        Matcher tls = OF_TLS_PORTS.matcher(key);
+        if (tls.matches()) {
+            return values.value(tls.group(1) + "keyStore.location") != null;
+        }
+        return OF_ALL_SERVERS.contains(key) || (OF_MEMBERS.contains(key) && hasPeers());
+    }
+
+    private boolean hasPeers() {
+        return entries.containsKey("dynamicConfigFile")
+                || entries.keySet().stream().anyMatch(ConfigLines::isMembership);
+    }
+
+    private static boolean restricts(String value) {
+        return !NO_RESTRICTION.contains(value.strip().toLowerCase(Locale.ROOT));
+    }
+}

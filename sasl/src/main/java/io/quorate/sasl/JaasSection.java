@@ -1,26 +1,20 @@
 package io.quorate.sasl;
 
-import java.io.File;
-import java.security.Security;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import javax.security.auth.Subject;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.Configuration;
 import javax.security.auth.login.LoginContext;
 import javax.security.auth.login.LoginException;
-import org.jspecify.annotations.Nullable;
 
-/// A section of the JAAS configuration (`java.security.auth.login.config`), with its modules.
-record JaasSection(String name, List<AppConfigurationEntry> modules) {
-    static final String CONFIG_PROPERTY = "java.security.auth.login.config";
-
-    private static final String DEFAULT_PROVIDER = "sun.security.provider.ConfigFile";
-
+/// A section of the {@link JaasFile}, with its modules.
+///
+/// @param entry the name by which Java knows the section
+record JaasSection(String name, String entry, List<AppConfigurationEntry> modules) {
     /// The prefix of an option that defines a user's password.
     static final String USER_PREFIX = "user_";
 
@@ -30,34 +24,6 @@ record JaasSection(String name, List<AppConfigurationEntry> modules) {
             "DigestLoginModule",
             "org.apache.kafka.common.security.plain.PlainLoginModule",
             "org.apache.kafka.common.security.scram.ScramLoginModule");
-
-    /// Returns the section, or null if there is no JAAS configuration or no such section.
-    ///
-    /// @throws LoginFailure if the configuration cannot be read
-    static @Nullable JaasSection named(String name) throws LoginFailure {
-        String file = System.getProperty(CONFIG_PROPERTY);
-        if (file == null && !isConfiguredOtherwise()) {
-            return null;
-        }
-        try {
-            AppConfigurationEntry[] modules = Configuration.getConfiguration().getAppConfigurationEntry(name);
-            return modules == null || modules.length == 0 ? null : new JaasSection(name, Arrays.asList(modules));
-        } catch (SecurityException e) {
-            if (file == null) {
-                // As in ZooKeeper, which may have run with such a file for years.
-                return null;
-            }
-            throw new LoginFailure("The JAAS configuration " + file + " cannot be read: " + e.getMessage(), e);
-        }
-    }
-
-    /// Java's other sources. Asking for a configuration that does not exist would make Java cache an empty one.
-    private static boolean isConfiguredOtherwise() {
-        return Security.getProperty("login.config.url.1") != null
-                || !DEFAULT_PROVIDER.equals(Objects.requireNonNullElse(
-                        Security.getProperty("login.configuration.provider"), DEFAULT_PROVIDER))
-                || new File(System.getProperty("user.home"), ".java.login.config").exists();
-    }
 
     /// Merges the options of all modules. As in ZooKeeper, the last module wins for a user's password, and the
     /// first for all other options.
@@ -76,9 +42,24 @@ record JaasSection(String name, List<AppConfigurationEntry> modules) {
     /// Guesses the mechanism without logging in. For a custom module, only a login gives a certain answer.
     Mechanism expectedMechanism() {
         boolean hasUsers = options().keySet().stream().anyMatch(key -> key.startsWith(USER_PREFIX));
-        return modulesToRun().findAny().isEmpty() || (hasUsers && !hasKerberosModule())
-                ? Mechanism.DIGEST_MD5
-                : Mechanism.GSSAPI;
+        return hasOnlyPasswords() || (hasUsers && !hasKerberosModule()) ? Mechanism.DIGEST_MD5 : Mechanism.GSSAPI;
+    }
+
+    boolean hasOnlyPasswords() {
+        return modulesToRun().findAny().isEmpty();
+    }
+
+    /// Java's entries do not implement `equals`.
+    boolean isSameAs(JaasSection other) {
+        return content().equals(other.content());
+    }
+
+    private List<Object> content() {
+        List<Object> parts = new ArrayList<>();
+        for (AppConfigurationEntry module : modules) {
+            parts.add(List.of(module.getLoginModuleName(), module.getControlFlag(), module.getOptions()));
+        }
+        return parts;
     }
 
     boolean hasKerberosModule() {
@@ -101,7 +82,7 @@ record JaasSection(String name, List<AppConfigurationEntry> modules) {
         try {
             // Only the two-argument constructor honors the security property auth.login.defaultCallbackHandler.
             LoginContext context = modulesToRun.length == modules.size()
-                    ? new LoginContext(name, subject)
+                    ? new LoginContext(entry, subject)
                     : new LoginContext(name, subject, null, filtered);
             context.login();
             return subject;

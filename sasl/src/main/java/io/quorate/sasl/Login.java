@@ -32,10 +32,10 @@ public final class Login implements AutoCloseable {
     private static final long KINIT_TIMEOUT_SECONDS = 30;
     private static final int CALL_AS_SINCE = 18;
 
-    private final JaasSection section;
-    private final Map<String, String> options;
     private final LoginListener listener;
     private final Renewal renewal;
+    private volatile JaasSection section;
+    private volatile Map<String, String> options;
     private volatile @Nullable Subject subject;
     private @Nullable Thread renewalThread;
     private @Nullable SecretFile secretFile;
@@ -60,14 +60,21 @@ public final class Login implements AutoCloseable {
     ///
     /// @throws LoginFailure if the JAAS configuration cannot be read
     public static @Nullable Mechanism mechanismOf(String section) throws LoginFailure {
-        JaasSection found = JaasSection.named(section);
+        JaasSection found = JaasFile.section(section);
         return found == null ? null : found.expectedMechanism();
+    }
+
+    /// Reads the JAAS configuration again, and returns whether it has the section now.
+    ///
+    /// @throws LoginFailure if the JAAS configuration cannot be read
+    public static boolean isInCurrentFile(String section) throws LoginFailure {
+        return JaasFile.currentSection(section) != null;
     }
 
     /// Creates a client login from a user name and password, without a JAAS configuration.
     public static Login withPassword(String user, String password) {
         return new Login(
-                new JaasSection("(password)", List.of()),
+                new JaasSection("(password)", "", List.of()),
                 Map.of("username", user, "password", password),
                 Renewal.USUAL,
                 ignored -> {});
@@ -93,12 +100,9 @@ public final class Login implements AutoCloseable {
     ///
     /// @throws LoginFailure if the section is missing or the login fails
     public static Login of(String section, Renewal renewal, LoginListener listener) throws LoginFailure {
-        JaasSection found = JaasSection.named(section);
+        JaasSection found = JaasFile.section(section);
         if (found == null) {
-            throw new LoginFailure("There is no section " + section + " in the JAAS configuration ("
-                    + System.getProperty(
-                            JaasSection.CONFIG_PROPERTY, "-D" + JaasSection.CONFIG_PROPERTY + " is not set")
-                    + ").");
+            throw new LoginFailure(JaasFile.lacks(section));
         }
         Login login = new Login(found, found.options(), renewal, listener);
         try {
@@ -127,6 +131,32 @@ public final class Login implements AutoCloseable {
             renewalThread.setDaemon(true);
             renewalThread.start();
         }
+    }
+
+    /// Reads the section again. Later exchanges use its users and passwords.
+    ///
+    /// @return whether the section has changed
+    /// @throws LoginFailure if the section is unreadable or gone, or a change concerns a module such as Kerberos.
+    ///     The login is then unchanged
+    public synchronized boolean reload() throws LoginFailure {
+        if (section.modules().isEmpty()) {
+            // Not from JAAS.
+            return false;
+        }
+        JaasSection found = JaasFile.currentSection(section());
+        if (found == null) {
+            throw new LoginFailure(JaasFile.lacks(section()));
+        }
+        if (found.isSameAs(section)) {
+            return false;
+        }
+        if (!found.hasOnlyPasswords() || !section.hasOnlyPasswords()) {
+            throw new LoginFailure("The changed JAAS section " + section()
+                    + " needs a restart, as it uses Kerberos or a custom login module.");
+        }
+        options = Map.copyOf(found.options());
+        section = found;
+        return true;
     }
 
     /// The name of the JAAS section.

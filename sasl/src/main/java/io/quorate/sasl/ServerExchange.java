@@ -8,8 +8,13 @@ import org.jspecify.annotations.Nullable;
 
 /// The server side of a SASL exchange. Not thread-safe.
 public final class ServerExchange implements AutoCloseable {
+    private static final byte KERBEROS_TAG = 0x60;
+
     private final Login login;
     private final SaslServer server;
+
+    /// Why DIGEST-MD5 fails, if it does. Java calls a wrong password a format violation.
+    private @Nullable String passwordProblem;
 
     /// @param extraPasswords the passwords of additional users; they take precedence over the login's
     /// @param naming maps the authenticated principal to a user name
@@ -17,7 +22,7 @@ public final class ServerExchange implements AutoCloseable {
     public ServerExchange(Login login, Service service, Map<String, String> extraPasswords, Naming naming)
             throws SaslException {
         this.login = login;
-        var callbacks = new SaslCallbacks(user -> extraPasswords.getOrDefault(user, login.passwordOf(user)), naming);
+        var callbacks = new SaslCallbacks(user -> passwordOf(user, extraPasswords), naming);
         String principal = login.principal();
         if (principal == null) {
             server = Mechanism.DIGEST_MD5.requireEnabled(Sasl.createSaslServer(
@@ -34,7 +39,28 @@ public final class ServerExchange implements AutoCloseable {
 
     /// Evaluates a token from the client, like {@link ClientExchange#evaluate}.
     public byte @Nullable [] evaluate(byte[] token) throws SaslException {
-        return login.runAs(() -> server.evaluateResponse(token));
+        try {
+            return login.runAs(() -> server.evaluateResponse(token));
+        } catch (SaslException e) {
+            String message = String.valueOf(e.getMessage());
+            if (passwordProblem != null
+                    && (message.contains("Mismatched response") || message.contains("cannot acquire password"))) {
+                throw new SaslException(passwordProblem);
+            }
+            // A Kerberos token begins with this tag (RFC 2743, 3.1); a DIGEST-MD5 exchange begins with no token.
+            if (login.principal() == null && token.length > 0 && token[0] == KERBEROS_TAG) {
+                throw new SaslException("the other side uses Kerberos, but this server has only passwords");
+            } else if (login.principal() != null && token.length == 0) {
+                throw new SaslException("the other side uses a password, but this server accepts only Kerberos");
+            }
+            throw e;
+        }
+    }
+
+    private @Nullable String passwordOf(String user, Map<String, String> extraPasswords) {
+        String password = extraPasswords.getOrDefault(user, login.passwordOf(user));
+        passwordProblem = password == null ? "unknown user " + user : "wrong password for the user " + user;
+        return password;
     }
 
     /// Whether the client is authenticated.

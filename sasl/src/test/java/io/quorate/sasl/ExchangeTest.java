@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.CallbackHandler;
 import javax.security.auth.callback.NameCallback;
+import javax.security.auth.login.Configuration;
 import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
@@ -54,6 +55,7 @@ final class ExchangeTest {
                 Unix { com.sun.security.auth.module.UnixLoginModule required; };
                 """);
         System.setProperty("java.security.auth.login.config", file.toString());
+        Configuration.setConfiguration(null);
     }
 
     private static Login login(String section) throws LoginFailure {
@@ -109,8 +111,12 @@ final class ExchangeTest {
 
     @Test
     void wrongOrMissingCredentialsFail() {
-        assertThatThrownBy(() -> authenticate("Mallory", Map.of())).isInstanceOf(SaslException.class);
-        assertThatThrownBy(() -> authenticate("Super", Map.of())).isInstanceOf(SaslException.class);
+        assertThatThrownBy(() -> authenticate("Mallory", Map.of()))
+                .isInstanceOf(SaslException.class)
+                .hasMessage("wrong password for the user alice");
+        assertThatThrownBy(() -> authenticate("Super", Map.of()))
+                .isInstanceOf(SaslException.class)
+                .hasMessage("unknown user super");
         assertThatThrownBy(() -> authenticate("Nameless", Map.of()))
                 .hasMessage("the section Nameless of the JAAS configuration has no username");
     }

@@ -14,6 +14,8 @@ import io.quorate.runtime.clients.ClientPorts;
 import io.quorate.runtime.clients.SaslExchanges;
 import io.quorate.runtime.configuration.ConfigFileWatcher;
 import io.quorate.runtime.configuration.ConfigReload;
+import io.quorate.runtime.configuration.Credentials;
+import io.quorate.runtime.configuration.JaasCredential;
 import io.quorate.runtime.configuration.ReloadRequests;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.DiskCare;
@@ -118,6 +120,7 @@ record ServerAssembly(
         // Once this server answers `ruok`, a voter that is told to stop must find the election port open. The bind is
         // awaited later: in Kubernetes, this server's name may resolve only after it has answered.
         Peers peers = openPeerPorts(loops, inbox, directory, stats, audit);
+        Credentials credentials = new Credentials();
         // The admin server is next: scripts wait for the client port and then send HTTP requests.
         ShutdownSequence web = new ShutdownSequence();
         shutdown.add(web::stop);
@@ -147,7 +150,7 @@ record ServerAssembly(
         EffectExecutor effects = new EffectExecutor(
                 clients,
                 clientPorts.binding(clients),
-                saslExchanges(inbox, audit),
+                saslExchanges(inbox, audit, credentials),
                 peers,
                 storage,
                 loops::blockReplicaLoop,
@@ -159,6 +162,7 @@ record ServerAssembly(
         stats.attach(loop);
         if (peers != null) {
             stats.attach(peers.quorum());
+            peers.logins().forEach(login -> credentials.add(new JaasCredential(login)));
             new BackgroundTimer("election-watch", shutdown)
                     .repeat(ElectionWatch.INTERVAL, peers.newWatch(stats.diskCondition(), directory));
             stats.certificates().watch(CertificatesInUse.Port.QUORUM, peers.encryption());
@@ -187,7 +191,8 @@ record ServerAssembly(
             }
         });
         new Monitors(config, stats, shutdown).start(clients);
-        watchFile(logLevels, reload -> {
+        credentials.add(report -> stats.certificates().reload(report::inEffect, report::notInEffect));
+        watchFile(logLevels, credentials, reload -> {
             // The replica takes this event before any request that arrives later. It keeps its seed.
             loop.post(new Event.SettingsReloaded(ReplicaSettings.of(reload.config(), 0)));
             logLevels.set(reload.config().monitoring().logLevels());
@@ -216,9 +221,9 @@ record ServerAssembly(
         });
     }
 
-    private void watchFile(LogLevels logLevels, Consumer<ConfigReload> onReload) {
+    private void watchFile(LogLevels logLevels, Credentials credentials, Consumer<ConfigReload> onReload) {
         if (config.file() != null) {
-            ConfigFileWatcher file = new ConfigFileWatcher(config.file(), config, onReload);
+            ConfigFileWatcher file = new ConfigFileWatcher(config.file(), config, credentials, onReload);
             ReloadRequests requests = new ReloadRequests(config.directories().data(), file::reload);
             BackgroundTimer timer = new BackgroundTimer("configuration", shutdown);
             timer.repeat(ReloadRequests.INTERVAL, requests::answerNew);
@@ -251,14 +256,16 @@ record ServerAssembly(
         return new Replica(settings, config.membership().configurations(), recovered, startMillis);
     }
 
-    private SaslExchanges saslExchanges(EventInbox inbox, @Nullable AuditLog audit) {
+    private SaslExchanges saslExchanges(EventInbox inbox, @Nullable AuditLog audit, Credentials credentials) {
         ServerConfig.ClientSasl sasl = config.clientSasl();
         if (sasl == null) {
+            credentials.add(JaasCredential::requireStillAbsent);
             return new SaslExchanges(null, null, inbox::postWithoutBlocking);
         }
         try {
             Login login = Login.of(sasl.section(), sasl.renewal(), new LoginLog(audit));
             shutdown.add(login::close);
+            credentials.add(new JaasCredential(login));
             String user = login.user();
             if (audit != null && user != null) {
                 audit.serverLoggedInAs(user);

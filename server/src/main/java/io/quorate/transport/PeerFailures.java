@@ -40,8 +40,6 @@ public final class PeerFailures {
     /// By {@link ServerId}, or by the address of a peer that has not identified itself.
     private final LinkedHashMap<Object, Entry> entries = new LinkedHashMap<>();
 
-    private long failedHandshakes;
-
     PeerFailures(boolean isElectionPort, LongSupplier clock) {
         this.isElectionPort = isElectionPort;
         this.clock = clock;
@@ -58,7 +56,6 @@ public final class PeerFailures {
     /// @param peer its {@link ServerId}, or else its address
     public synchronized void add(Object peer, PeerFailure failure) {
         long nowNanos = clock.getAsLong();
-        failedHandshakes += failure.cause() == PeerFailure.Cause.CERTIFICATE ? 1 : 0;
         Entry earlier = entries.remove(peer);
         Entry entry = earlier == null
                 ? new Entry(failure, nowNanos, nowNanos, EnumSet.noneOf(PeerFailure.Cause.class))
@@ -83,11 +80,6 @@ public final class PeerFailures {
 
     public synchronized void remove(Object peer) {
         entries.remove(peer);
-    }
-
-    /// How often a certificate was rejected, by either side.
-    public synchronized long failedHandshakes() {
-        return failedHandshakes;
     }
 
     public synchronized void clear() {

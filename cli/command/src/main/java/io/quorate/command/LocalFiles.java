@@ -1,7 +1,7 @@
 package io.quorate.command;
 
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -17,11 +17,10 @@ public final class LocalFiles {
 
     /// @throws IllegalArgumentException if the file has an invalid escape
     public static Properties readProperties(Path file, Charset charset) throws IOException {
-        try (Reader reader = Files.newBufferedReader(file, charset)) {
-            Properties properties = new Properties();
-            properties.load(reader);
-            return properties;
-        }
+        Properties properties = new Properties();
+        // A byte-order mark would become a part of the first key.
+        properties.load(new StringReader(Files.readString(file, charset).replace("\uFEFF", "")));
+        return properties;
     }
 
     /// The entries of a directory, sorted; none if there is no such directory.

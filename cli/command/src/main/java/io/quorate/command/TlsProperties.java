@@ -24,11 +24,10 @@ record TlsProperties(Properties properties) {
     Tls tls() throws IOException {
         String keys = property("client.keyStore.location") == null ? "keyStore" : "client.keyStore";
         String protocol = property("protocol");
-        String verification = property("hostnameVerification");
         try {
             SSLContext context = SSLContext.getInstance(protocol == null ? "TLS" : protocol);
             context.init(read(keys, KeyMaterial::keyManagers), read("trustStore", KeyMaterial::trustManagers), null);
-            return new Tls(context, verification == null || Boolean.parseBoolean(verification));
+            return new Tls(context, PropertyFlag.read(properties, PREFIX + "hostnameVerification", true));
         } catch (GeneralSecurityException e) {
             throw new IOException("TLS cannot be set up: " + e.getMessage(), e);
         }

@@ -25,9 +25,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "reload",
         description = {
-            "Applies changes of zoo.cfg without a restart, and names those that need one.",
+            "Applies changes of zoo.cfg, the JAAS file, TLS stores and the admin token, and names those that need a restart.",
             "Without --config, it reloads all servers of this machine. Run it as their user or as root.",
-            "Exit code 0: reloaded, even if some keys need a restart; 1: a file is invalid, or a server does not reply."
+            "Exit code 0: reloaded, even if some keys need a restart; 1: a file is invalid, a changed credential is not in effect, or a server does not reply."
         })
 public final class ReloadCommand extends Subcommand {
     private static final Duration PAUSE = Duration.ofMillis(20);

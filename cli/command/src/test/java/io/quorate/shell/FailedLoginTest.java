@@ -56,6 +56,31 @@ final class FailedLoginTest extends AtApacheServer {
     }
 
     @Test
+    void aJaasFileWithoutTheSectionIsNamedUnlessItIsAServers() throws Exception {
+        Path jaas = Files.writeString(directory.resolve("jaas"), "client { any.DigestLoginModule required; };");
+        Path file =
+                Files.writeString(directory.resolve("saved"), "\uFEFFjava.security.auth.login.config=" + jaas + "\r\n");
+        String[] list = {"--client-configuration", file.toString(), "ls", "/"};
+        forgetJaas();
+        assertThat(Outcome.ofQuorate(server.address(), list).err())
+                .contains("There is no section Client", jaas.toString());
+
+        Files.writeString(jaas, "Server { any.DigestLoginModule required; };");
+        forgetJaas();
+        assertThat(Outcome.ofQuorate(server.address(), list).out()).contains("zookeeper");
+    }
+
+    @Test
+    void aMistypedSwitchDoesNotTurnTheCheckOfNamesOff() throws Exception {
+        Path file = Files.writeString(
+                directory.resolve("tls"), "zookeeper.client.secure=true\nzookeeper.ssl.hostnameVerification=yes\n");
+
+        assertThat(Outcome.ofQuorate(server.address(), "--client-configuration", file.toString(), "ls", "/")
+                        .err())
+                .contains("zookeeper.ssl.hostnameVerification is 'yes'");
+    }
+
+    @Test
     void quorateShellStopsAndSaysHowToGoOn() throws Exception {
         String file = configuration(KERBEROS + "useTicketCache=true ticketCache=NONE; };", "Client");
         Outcome outcome = Outcome.ofQuorate(server.address(), "--client-configuration", file, "ls", "/");

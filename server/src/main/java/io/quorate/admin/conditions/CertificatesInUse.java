@@ -3,6 +3,7 @@ package io.quorate.admin.conditions;
 import io.quorate.transport.tls.Certificates;
 import io.quorate.transport.tls.Encryption;
 import io.quorate.transport.tls.Expiry;
+import io.quorate.transport.tls.UnusableKeysException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 
 /// The key stores and trust stores of all ports, as they were last loaded. Thread-safe; never reads a file itself.
 public final class CertificatesInUse {
@@ -49,6 +51,27 @@ public final class CertificatesInUse {
         for (Certificates certificates : ports.values()) {
             var unused = certificates.refresh();
         }
+    }
+
+    /// Puts the files of all ports into use, and waits for that. The listeners get a sentence for each port concerned.
+    public void reload(Consumer<String> onChange, Consumer<String> onFailure) {
+        ports.forEach((port, certificates) -> {
+            String stores = "TLS stores of the " + port.name().toLowerCase(Locale.ROOT) + " port";
+            try {
+                if (certificates.reload()) {
+                    onChange.accept("the " + stores);
+                }
+                if (certificates.checksRevocation()) {
+                    // Java caches a list for that long.
+                    onChange.accept("for the " + stores + ", revocations that are older than 30 seconds");
+                }
+            } catch (UnusableKeysException e) {
+                onFailure.accept(e.getMessage() + " The former " + stores + " still apply.");
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                onFailure.accept("The server stops.");
+            }
+        });
     }
 
     /// Returns the time until the first certificate of each key store and trust store expires.

@@ -5,9 +5,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,6 +20,7 @@ public final class ConfigFileWatcher {
 
     private final Path file;
     private final ServerConfig started;
+    private final Credentials credentials;
     private final Consumer<ConfigReload> onReload;
     private final String start;
     private String last;
@@ -30,9 +30,11 @@ public final class ConfigFileWatcher {
     private @Nullable ConfigReload reported;
 
     /// @param onReload puts a valid change into effect
-    public ConfigFileWatcher(Path file, ServerConfig started, Consumer<ConfigReload> onReload) {
+    public ConfigFileWatcher(
+            Path file, ServerConfig started, Credentials credentials, Consumer<ConfigReload> onReload) {
         this.file = file;
         this.started = started;
+        this.credentials = credentials;
         this.onReload = onReload;
         start = ConfigText.reread(file);
         last = start;
@@ -59,9 +61,11 @@ public final class ConfigFileWatcher {
         try {
             readChanges();
             ConfigReload result = apply(Trait.RELOADABLE);
-            String report = String.join("\n  ", report(result));
+            ReloadReport report = new ReloadReport();
+            addSettings(result, report);
             reported = result;
-            return new ReloadRequests.Reply(true, server + " has reloaded " + file + ".\n  " + report);
+            credentials.reload(report);
+            return report.toReply(server, file);
         } catch (InvalidConfigException e) {
             logInvalid(e);
             return new ReloadRequests.Reply(
@@ -97,25 +101,31 @@ public final class ConfigFileWatcher {
     }
 
     /// The values of keys that need a restart are left out: they may be passwords.
-    private List<String> report(ConfigReload result) throws InvalidConfigException {
+    private void addSettings(ConfigReload result, ReloadReport report) throws InvalidConfigException {
         SortedMap<String, String> before = entriesAfter(reported);
-        List<String> lines = new ArrayList<>();
         ConfigReload.differences(before, result.entries())
-                .forEach((key, value) -> lines.add(
-                        "In effect: %s=%s, was %s".formatted(key, value, before.getOrDefault(key, "not set"))));
-        if (lines.isEmpty()) {
-            lines.add("No setting in effect has changed.");
-        }
+                .forEach((key, value) -> report.settingInEffect(
+                        "%s=%s, was %s".formatted(key, value, before.getOrDefault(key, "not set"))));
         int timeoutMillis =
                 (reported == null ? started : reported.config()).failover().leaderTimeoutMillis();
         if (result.config().failover().leaderTimeoutMillis() < timeoutMillis
                 && !started.membership().standalone()) {
-            lines.add(
+            report.note(
                     "The lower leaderTimeoutMillis applies fully under the next leader: reload all servers, then move the leader with `quorate leader`.");
         }
-        result.needRestart().forEach(key -> lines.add("Needs a restart: " + key));
-        result.warnings().forEach(warning -> lines.add("Warning: " + warning));
-        return lines;
+        for (String key : result.needRestart()) {
+            if (Credentials.isKey(key)) {
+                report.notInEffect(key + " needs a restart. Until then, its former value still applies.");
+            } else {
+                report.note("Needs a restart: " + key);
+            }
+        }
+        new TreeSet<>(System.getProperties().stringPropertyNames())
+                .stream()
+                        .filter(name -> name.startsWith(KnownKeys.PREFIX) && Credentials.isKey(name))
+                        .forEach(
+                                name -> report.note("Not reloaded: -D" + name + ". To change it, restart the server."));
+        result.warnings().forEach(warning -> report.note("Warning: " + warning));
     }
 
     private SortedMap<String, String> entriesAfter(@Nullable ConfigReload reload) throws InvalidConfigException {

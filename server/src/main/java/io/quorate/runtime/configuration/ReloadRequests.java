@@ -31,6 +31,7 @@ public final class ReloadRequests {
     private static final String RELOADED = "reloaded\n";
     private static final String REJECTED = "rejected\n";
 
+    /// @param isReloaded false if a file is invalid, or a changed credential is not in effect
     /// @param text for a person
     public record Reply(boolean isReloaded, String text) {}
 

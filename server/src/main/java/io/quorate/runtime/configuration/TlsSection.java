@@ -7,6 +7,7 @@ import io.quorate.runtime.configuration.ServerConfig.PeerTls;
 import io.quorate.transport.tls.KeyFile;
 import io.quorate.transport.tls.TlsSettings;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -232,7 +233,7 @@ record TlsSection(ConfigValues values, String prefix) {
             return values.value(prefix + store + ".password");
         }
         try {
-            String text = Files.readString(Path.of(path));
+            String text = new String(Files.readAllBytes(Path.of(path)), StandardCharsets.UTF_8);
             return text.endsWith("\n") ? text.substring(0, text.length() - 1) : text;
         } catch (IOException e) {
             throw InvalidConfigException.badValue(key, path, "a readable file with the password (" + e + ")");

@@ -38,7 +38,6 @@ final class CredentialWatch {
     private final PeerSecurity security;
     private final Supplier<List<String>> hosts;
     private final Supplier<Status> statuses;
-    private final StoreSwitch stores;
     private final Consumer<@Nullable String> setFailure;
     private final Consumer<@Nullable String> setDoubt;
     private final Thread thread =
@@ -62,13 +61,11 @@ final class CredentialWatch {
             PeerSecurity security,
             Supplier<List<String>> hosts,
             Supplier<Status> statuses,
-            StoreSwitch stores,
             Consumer<@Nullable String> setFailure,
             Consumer<@Nullable String> setDoubt) {
         this.security = security;
         this.hosts = hosts;
         this.statuses = statuses;
-        this.stores = stores;
         this.setFailure = setFailure;
         this.setDoubt = setDoubt;
     }
@@ -87,7 +84,7 @@ final class CredentialWatch {
         boolean wasLacking = false;
         try {
             while (true) {
-                stores.watchFor(wasLacking ? INTERVAL_AFTER_FAILURE : INTERVAL, certificates());
+                Thread.sleep(wasLacking ? INTERVAL_AFTER_FAILURE : INTERVAL);
                 String problem = certificateProblem();
                 problem = problem == null ? security.sasl().keytabProblem() : problem;
                 problem = problem == null ? ticketProblem() : problem;

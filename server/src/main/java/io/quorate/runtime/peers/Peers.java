@@ -17,6 +17,7 @@ import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.LogScanner;
 import io.quorate.runtime.lifecycle.ComponentStartException;
 import io.quorate.runtime.lifecycle.FailureKind;
+import io.quorate.sasl.Login;
 import io.quorate.sasl.LoginFailure;
 import io.quorate.sasl.LoginListener;
 import io.quorate.storage.directory.DataDirectory;
@@ -141,11 +142,6 @@ public final class Peers {
                 security,
                 this::hostsOfConnectedVoters,
                 statuses,
-                new StoreSwitch(
-                        statuses,
-                        () -> Stream.of(election.failures(), quorumFailures, quorum.refusals())
-                                .mapToLong(PeerFailures::failedHandshakes)
-                                .sum()),
                 failure -> setRisk(ElectionPort.Hazard.CREDENTIALS, failure),
                 doubt -> setRisk(ElectionPort.Hazard.RENEWAL, doubt));
         recentEvents.showFailuresOf(election.failures(), quorumFailures, quorum.refusals());
@@ -195,6 +191,14 @@ public final class Peers {
 
     public Encryption encryption() {
         return security.encryption();
+    }
+
+    /// The SASL logins for connections between servers.
+    public List<Login> logins() {
+        return Stream.concat(
+                        Stream.ofNullable(security.sasl().serverLogin()),
+                        Stream.ofNullable(security.sasl().clientLogin()))
+                .toList();
     }
 
     private PeerSecurity security(ServerConfig config, LoginListener logins) {

@@ -9,7 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
@@ -23,6 +26,7 @@ public final class Certificates {
     /// How long a new connection waits for the files to be checked. Only a hanging disk takes that long.
     static final long CHECK_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+    private static final long RELOAD_TIMEOUT_SECONDS = 5;
     private static final Logger LOG = LoggerFactory.getLogger(Certificates.class);
     private static final String REJECTS_RENEGOTIATION = "jdk.tls.rejectClientInitiatedRenegotiation";
 
@@ -44,11 +48,11 @@ public final class Certificates {
 
     private volatile @Nullable String doubt;
 
-    /// Whether `accepted` may be used again during the doubt.
-    private volatile boolean mayUseFormer;
+    /// Why the files are not in use, as of the last check; null if they are.
+    private volatile @Nullable String refusal;
 
-    /// Whether new connections use `accepted` instead of `current`.
-    private volatile boolean usesFormer;
+    /// Whether the next check adopts files that may be staged, and starts without cached TLS sessions.
+    private final AtomicBoolean isReloadWanted = new AtomicBoolean();
 
     // Guarded by this.
     private @Nullable CompletableFuture<Void> nextCheck;
@@ -58,7 +62,7 @@ public final class Certificates {
     // Owned by the checking thread. Unchanged files are not loaded again, whether or not they were usable.
     private Map<KeyFile, StoreContent> lastRead;
     private @Nullable TlsContexts lastLoaded;
-    private @Nullable String lastWarning;
+    private @Nullable String lastRisk;
 
     private Certificates(TlsSettings settings, boolean dials, boolean mayBeStaged) throws UnusableKeysException {
         this.dials = dials;
@@ -81,7 +85,8 @@ public final class Certificates {
 
     /// For the connections between servers, on which this server is a TLS client too.
     ///
-    /// @param mayBeStaged whether new files may be meant for a later restart, as by default in ZooKeeper
+    /// @param mayBeStaged whether new files may be meant for a later restart, as by default in ZooKeeper. Files
+    ///     that the peers may reject then wait for {@link #reload}
     public static Certificates ofPeers(TlsSettings settings, boolean mayBeStaged) throws UnusableKeysException {
         return new Certificates(settings, true, mayBeStaged);
     }
@@ -123,23 +128,30 @@ public final class Certificates {
         return doubt;
     }
 
-    /// New connections have worked. That ends the doubt, unless they have used the former stores.
+    /// New connections have worked, which ends the doubt.
     public void onAccepted() {
-        if (!usesFormer) {
-            accepted = current;
-            doubt = null;
-        }
+        accepted = current;
+        doubt = null;
     }
 
-    /// While there is a doubt, changes between the renewed stores and the former ones. The files may have been
-    /// put in place for a later restart, and the peers may or may not have theirs yet.
-    public void tryOtherStores() {
-        if (doubt != null && mayUseFormer) {
-            usesFormer = !usesFormer && problemOf(accepted) == null;
-            LOG.warn(
-                    "Handshakes with the other servers fail. Trying the {} certificates",
-                    usesFormer ? "former" : "renewed");
+    /// Puts the files into use, even if peers may reject them. Blocks for some seconds at most.
+    ///
+    /// @return whether they differ from those that were in use
+    /// @throws UnusableKeysException if the former files stay in use
+    public boolean reload() throws UnusableKeysException, InterruptedException {
+        Map<KeyFile, StoreContent> before = current.contents();
+        isReloadWanted.set(true);
+        try {
+            refresh().get(RELOAD_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            throw new UnusableKeysException(settings.files() + " cannot be loaded in time.", e);
         }
+        // No check has begun if another one hangs.
+        String problem = isReloadWanted.getAndSet(false) ? settings.files() + " cannot be loaded in time." : refusal;
+        if (problem != null) {
+            throw new UnusableKeysException(problem);
+        }
+        return !current.contents().equals(before);
     }
 
     /// Changes when other stores come into use.
@@ -153,11 +165,11 @@ public final class Certificates {
     }
 
     SslContext serverContext() {
-        return (usesFormer ? accepted : current).accepting();
+        return current.accepting();
     }
 
     SslContext clientContext() {
-        return (usesFormer ? accepted : current).connecting();
+        return current.connecting();
     }
 
     /// Checks the files for changes, without blocking. Calls during a check share the next check, since the
@@ -204,25 +216,38 @@ public final class Certificates {
     }
 
     private void check() throws UnusableKeysException {
+        boolean isReload = isReloadWanted.getAndSet(false);
         Map<KeyFile, StoreContent> contents = read(settings);
         if (contents.equals(current.contents())) {
-            lastWarning = null;
+            if (isReload && checksRevocation()) {
+                // Java does not check the certificate of a resumed session, which may have been revoked since.
+                current = new TlsContexts(settings, contents);
+            }
+            refusal = null;
             lastRead = current.contents();
             return;
         }
-        if (!contents.equals(lastRead)) {
+        if (isReload || !contents.equals(lastRead)) {
             lastRead = contents;
             lastLoaded = null;
-            lastLoaded = new TlsContexts(settings, contents);
+            TlsContexts loaded = new TlsContexts(settings, contents);
+            lastRisk = mayBeStaged && !isReload && !loaded.withdrawsAuthorityOf(current)
+                    ? loaded.doubtAfter(current)
+                    : null;
+            lastLoaded = loaded;
         }
         if (lastLoaded != null) {
             adoptIfValid(lastLoaded);
         }
     }
 
-    /// Runs at each check, so a certificate that is not valid yet is adopted once it becomes valid.
+    /// Runs at each check: a certificate is adopted once it becomes valid, or once the one in use has expired.
     private void adoptIfValid(TlsContexts renewed) {
         String problem = problemOf(renewed);
+        if (problem == null && lastRisk != null) {
+            problem = "The other servers may reject this server's changed TLS files: " + lastRisk
+                    + ". To use them, change the files on all servers, and run `quorate reload` on each.";
+        }
         if (problem != null && problemOf(current) == null) {
             warn(problem);
             return;
@@ -231,12 +256,10 @@ public final class Certificates {
                 .filter(content -> !content.equals(current.contents().get(content.file())))
                 .map(content -> content.file().toString())
                 .collect(Collectors.joining(", "));
-        mayUseFormer = mayBeStaged && !renewed.withdrawsAuthorityOf(accepted);
         doubt = dials ? renewed.doubtAfter(accepted) : null;
         accepted = doubt == null ? renewed : accepted;
         current = renewed;
-        usesFormer = false;
-        lastWarning = null;
+        refusal = null;
         LOG.info("Reloaded {}; new connections use it", changed);
     }
 
@@ -246,8 +269,8 @@ public final class Certificates {
     }
 
     private void warn(String reason) {
-        if (!reason.equals(lastWarning)) {
-            lastWarning = reason;
+        if (!reason.equals(refusal)) {
+            refusal = reason;
             LOG.warn("{} The former certificates stay in use.", reason);
         }
     }

@@ -30,7 +30,8 @@ record PemFile(List<PemKey> keys, List<X509Certificate> certificates) {
     private static final Pattern HEADER = Pattern.compile("(?m)^ *([\\w-]+):(.*)$");
 
     static PemFile parse(byte[] content) throws GeneralSecurityException {
-        String text = new String(content, StandardCharsets.ISO_8859_1);
+        // Without its zeros, the UTF-16 that PowerShell writes is ASCII.
+        String text = new String(content, StandardCharsets.ISO_8859_1).replace("\0", "");
         List<PemKey> keys = new ArrayList<>();
         List<X509Certificate> certificates = new ArrayList<>();
         Matcher boundary = BOUNDARY.matcher(text);

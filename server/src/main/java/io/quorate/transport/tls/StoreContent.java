@@ -28,7 +28,11 @@ record StoreContent(KeyFile file, byte[] bytes, String password) {
         if (passwordPath == null) {
             return new StoreContent(file, bytes, Objects.requireNonNullElse(file.password(), ""));
         }
-        String text = new String(read(passwordPath, "The password file "), StandardCharsets.UTF_8);
+        byte[] saved = read(passwordPath, "The password file ");
+        // Editors on Windows begin a file with a byte-order mark, and PowerShell writes UTF-16.
+        boolean isUtf16 = saved.length > 1 && (saved[0] == (byte) 0xff || saved[0] == (byte) 0xfe);
+        String text =
+                new String(saved, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replace("\uFEFF", "");
         return new StoreContent(file, bytes, text.endsWith("\n") ? text.substring(0, text.length() - 1) : text);
     }
 

@@ -143,13 +143,13 @@ final class TlsContexts {
                 : "its new stores do not fit the former ones (" + problem + ")";
     }
 
-    /// Whether these stores complete a change of authority that `former` has prepared: `former` trusts the new keys,
-    /// and these stores no longer trust the former keys. That authority must stay untrusted.
+    /// Whether these stores complete a change of authority that `former` has prepared: both trust the new keys, and
+    /// these stores no longer trust the former keys.
     boolean withdrawsAuthorityOf(TlsContexts former) {
         boolean trustsLess = former.trusted.entrySet().stream()
                 .anyMatch(store ->
                         !trusted.getOrDefault(store.getKey(), List.of()).containsAll(store.getValue()));
-        return trustsLess && former.trusts(this) && !trusts(former);
+        return trustsLess && former.trusts(this) && trusts(this) && !trusts(former);
     }
 
     private boolean trusts(TlsContexts other) {

@@ -2,6 +2,10 @@ package io.quorate.transport.tls;
 
 /// A key store or a trust store cannot be used. The message names the file and the cause, for the operator.
 public final class UnusableKeysException extends Exception {
+    UnusableKeysException(String message) {
+        super(message);
+    }
+
     UnusableKeysException(String message, Exception cause) {
         super(message, cause);
     }

@@ -13,6 +13,7 @@ import io.quorate.harness.Ports;
 import io.quorate.runtime.Server;
 import io.quorate.runtime.StartFailedException;
 import io.quorate.runtime.configuration.ConfigReader;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -164,10 +165,13 @@ final class KeyStoresTest {
         return withKey(Stores.pem(new JcaPKCS8Generator(own.getKeyPair().getPrivate(), encryptor)), own);
     }
 
-    @Test
-    void anEncryptedKeyIsReadWithAPasswordFileFromWindows() throws Exception {
-        Path password = Files.writeString(directory.resolve("password"), "sesame\r\n");
-        Path _ = serve("all.pem", encryptedPem(), "ssl.keyStore.passwordPath=" + password);
+    @ParameterizedTest
+    @CsvSource({"UTF-8, false", "UTF-8, true", "UTF-16LE, true"})
+    void anEncryptedKeyIsReadWithAPasswordFileFromWindows(Charset charset, boolean hasByteOrderMark) throws Exception {
+        String mark = hasByteOrderMark ? "\uFEFF" : "";
+        Path password = Files.writeString(directory.resolve("password"), mark + "sesame\r\n", charset);
+        byte[] store = (mark + new String(encryptedPem(), US_ASCII)).getBytes(charset);
+        Path _ = serve("all.pem", store, "ssl.keyStore.passwordPath=" + password);
 
         assertShows(own);
     }

@@ -58,6 +58,7 @@ final class RenewalTest extends OnTestbed {
     private static Map<String, String> settings(Path store, Path password) {
         Map<String, String> settings = new HashMap<>(Map.of(
                 "sslQuorum", "true",
+                "sslQuorumReloadCertFiles", "true",
                 "ssl.protocol", "TLS",
                 "ssl.quorum.protocol", "TLS",
                 "admin.enableServer", "true",

@@ -413,9 +413,9 @@
           <configuration>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <forkCount>${tests.forks}</forkCount>
-            <!-- Byte-code tools in the oracles' libraries and in Netty ask for the first three. The architecture rules
+            <!-- Byte-code tools in the oracles' libraries and in Netty ask for the first two. The architecture rules
                  go by names, so ArchUnit need not read the JDK and the libraries. -->
-            <argLine>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xshare:auto -Xmx2g -Darchunit.resolveMissingDependenciesFromClassPath=false -Dtests.process=${surefire.forkNumber} ${tests.jvm}</argLine>
+            <argLine>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xshare:auto -Xmx2g -Darchunit.resolveMissingDependenciesFromClassPath=false -Dtests.process=${surefire.forkNumber} ${tests.jvm}</argLine>
           </configuration>
         </plugin>
       </plugins>
@@ -465,7 +465,6 @@
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
             <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
             <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-            <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
             <!-- A compiler lives for a minute, so the optimizing JIT compiler costs more than it saves. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>

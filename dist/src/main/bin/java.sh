@@ -193,7 +193,7 @@ use_utf8() {
 jvm_options() {
   use_utf8
   JVM_OPTIONS=(
-    # Netty uses native access and Unsafe; without permission the JVM prints warnings.
+    # Netty uses native access; without permission the JVM prints warnings.
     --enable-native-access=ALL-UNNAMED
     # By default Netty tracks every 128th buffer to detect leaks. That is left to the tests.
     -Dio.netty.leakDetection.level=disabled
@@ -204,8 +204,8 @@ jvm_options() {
     # Users' flags were written for Java 8 to 17, and hundreds have been removed since. `quorate doctor` names them.
     -XX:+IgnoreUnrecognizedVMOptions
   )
-  # Java 21 and 22 neither need nor know the option.
-  [ "$(java_release_of "$JAVA_HOME")" -lt 23 ] || JVM_OPTIONS+=(--sun-misc-unsafe-memory-access=allow)
+  # Java warns about Unsafe since 24. Netty does without it by itself only since 25.
+  [ "$(java_release_of "$JAVA_HOME")" != 24 ] || JVM_OPTIONS+=(-Dio.netty.noUnsafe=true)
   add_flags "$@"
   fit_heap
 }
@@ -296,6 +296,11 @@ server_options() {
   case " $* ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
     *-javaagent:* | *-agentlib:* | *-agentpath:* | *" @"*) ;;
     *) tuning+=(-Dio.quorate.jmx.onDemand=true) ;;
+  esac
+  # Java fixes how long it caches names at the first lookup, which JMX or an agent makes before DnsCache can set it.
+  case "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" in
+    *-Dsun.net.inetaddr.ttl=*) ;;
+    *) tuning+=(-Dsun.net.inetaddr.ttl=3) ;;
   esac
   jvm_options "${tuning[@]}" "$@"
 }

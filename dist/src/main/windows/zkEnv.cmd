@@ -8,7 +8,7 @@ set "ZOOCFG=%ZOOCFGDIR%\zoo.cfg"
 set "CLASSPATH=%QUORATE_HOME%\lib\*"
 
 rem java.sh in the archive for Linux explains the options.
-set QUORATE_OPTIONS=-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
+set QUORATE_OPTIONS=-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED
 set QUORATE_OPTIONS=%QUORATE_OPTIONS% -Dio.netty.leakDetection.level=disabled -Dio.netty.jfr.enabled=false
 set QUORATE_OPTIONS=%QUORATE_OPTIONS% -Xmx%ZK_SERVER_HEAP%m -XX:TieredStopAtLevel=1 "-Dquorate.home=%QUORATE_HOME%"
 

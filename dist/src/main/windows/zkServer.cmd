@@ -4,5 +4,5 @@ setlocal
 call "%~dp0zkEnv.cmd"
 if errorlevel 1 exit /b 1
 %JAVA% %QUORATE_OPTIONS% "-Dzookeeper.log.dir=%ZOO_LOG_DIR%" "-Dlogback.configurationFile=%QUORATE_HOME%\conf\logback.xml" ^
-  -XX:+ExitOnOutOfMemoryError %SERVER_JVMFLAGS% %JVMFLAGS% io.quorate.mains.WindowsMain zkServer "%ZOOCFG%" %*
+  -XX:+ExitOnOutOfMemoryError -Dsun.net.inetaddr.ttl=3 %SERVER_JVMFLAGS% %JVMFLAGS% io.quorate.mains.WindowsMain zkServer "%ZOOCFG%" %*
 exit /b %ERRORLEVEL%

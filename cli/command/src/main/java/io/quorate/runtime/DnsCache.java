@@ -16,7 +16,8 @@ final class DnsCache {
 
     private DnsCache() {}
 
-    /// Must be called before the first lookup. Keeps values that an operator has set.
+    /// Must be called before the first lookup. Keeps values that an operator has set. JMX and agents start
+    /// before any of our code, so the scripts also set `sun.net.inetaddr.ttl`.
     static void shorten() {
         if (Security.getProperty(KNOWN) == null && System.getProperty("sun.net.inetaddr.ttl") == null) {
             Security.setProperty(KNOWN, SECONDS);

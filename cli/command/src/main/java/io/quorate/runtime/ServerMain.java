@@ -8,8 +8,6 @@ import io.quorate.runtime.disk.Startup;
 import io.quorate.runtime.logging.DetachedOutput;
 import io.quorate.runtime.monitoring.HeapTrimmer;
 import io.quorate.storage.StorageFailure;
-import io.quorate.transport.SystemdSocket;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -25,6 +23,8 @@ import org.slf4j.LoggerFactory;
 /// standalone one. Exit codes: see {@link ExitCode}.
 public final class ServerMain {
     static {
+        // Before the logger, which looks up this host for `${HOSTNAME}`.
+        DnsCache.shorten();
         // Before the logger, whose classes take a fifth of the start.
         ClassPreloader.start();
     }
@@ -41,7 +41,6 @@ public final class ServerMain {
     private ServerMain() {}
 
     public static void main(String[] arguments) {
-        DnsCache.shorten();
         // The id is in the configuration, which is not read yet.
         LogServerId.set("");
         int code = run(List.of(arguments));
@@ -111,7 +110,7 @@ public final class ServerMain {
         HeapTrimmer.start();
         exitNormallyOnSignals();
         LOG.info("Started in {} ms", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began));
-        notifySystemd(server, membership.standalone());
+        StartNotice.send(server);
     }
 
     /// Logback looks up `System.out` for each line.
@@ -131,24 +130,6 @@ public final class ServerMain {
     private static void halt(int code) {
         awaitOutput();
         Runtime.getRuntime().halt(code);
-    }
-
-    /// A member is ready without a quorum, or `systemctl start` would block on the first machine.
-    private static void notifySystemd(Server server, boolean standalone) {
-        String address = System.getenv("NOTIFY_SOCKET");
-        if (address == null || address.isEmpty()) {
-            return;
-        }
-        try {
-            while (standalone && !server.status().serving()) {
-                TimeUnit.MILLISECONDS.sleep(10);
-            }
-            new SystemdSocket(address).sendReady();
-        } catch (IOException | RuntimeException e) { // Netty's, if the unit forbids Unix sockets
-            LOG.warn("Cannot tell systemd that the server has started: {}. Set Type=simple in its unit.", e.toString());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     /// After a signal, the JVM exits with 128 plus its number. `halt` can change that, but cuts off the

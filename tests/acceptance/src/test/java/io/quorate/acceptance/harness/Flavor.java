@@ -122,7 +122,6 @@ public enum Flavor {
         words.addAll(more);
         words.addAll(List.of(
                 "-Xmx" + HEAP_MIB + "m",
-                "--sun-misc-unsafe-memory-access=allow",
                 "--enable-native-access=ALL-UNNAMED",
                 "-Dzookeeper.jmx.log4j.disable=true",
                 "-cp",

@@ -69,6 +69,20 @@ final class ServerCommandLineTest extends OnTestbed {
         }
     }
 
+    /// With JMX, Java has fixed its cache before the server's code runs.
+    @Test
+    void namesAreCachedBrieflyFromTheStartUnlessTheUserSaysOtherwise() {
+        Command server = script("quorate", "server").with("JMXPORT", "9999");
+
+        assertThat(server.run().succeeded())
+                .contains("-Dsun.net.inetaddr.ttl=3")
+                .doesNotContain("unsafe-memory-access");
+        assertThat(server.with("JAVA_TOOL_OPTIONS", "-Dsun.net.inetaddr.ttl=60")
+                        .run()
+                        .succeeded())
+                .doesNotContain("-Dsun.net.inetaddr.ttl=3");
+    }
+
     /// A Java without the optimizing compiler has no `lib/server`, and rejects that compiler's options.
     @Test
     void theCompilerIsTunedOnlyIfJavaHasItAndTheUsersFlagsWin() throws IOException {

@@ -68,8 +68,18 @@ else
   done
 fi
 
-rm -rf "$data/myid" "$data/version-2" "$log/version-2"
+# While this file exists, no server starts on what is left.
+unfinished=$data/unfinished-initialize
+mkdir -p "$data" && touch "$unfinished" || exit 1
+rm -rf "$data/myid" "$data/version-2" "$log/version-2" "$data/unfinished-restore"
 mkdir -p "$data/version-2" "$log/version-2" || exit 1
+# rm also fails for a mount point that it has emptied.
+for left in "$data"/version-2/snapshot.* "$log"/version-2/*log.*; do
+  if [ -e "$left" ]; then
+    echo "Cannot delete $left. Remove the cause, and run this script again with --force." >&2
+    exit 1
+  fi
+done
 if [ -n "$myid" ]; then
   echo "Using myid of $myid"
   echo "$myid" >"$data/myid" || exit 1
@@ -77,4 +87,4 @@ else
   echo "No myid provided, be sure to specify it in $data/myid if using non-standalone"
 fi
 # The server looks for the marker in dataLogDir. ZooKeeper's script creates it in dataDir, where other scripts expect it.
-touch "$data/initialize" "$log/initialize"
+touch "$data/initialize" "$log/initialize" && rm "$unfinished"

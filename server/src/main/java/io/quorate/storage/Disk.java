@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,11 @@ public interface Disk {
     /// A number that a file keeps, and that its copies usually do not have; 0 if the disk has no such numbers.
     default long inode(Path file) throws IOException {
         return 0;
+    }
+
+    /// When the file was last written, or created as a copy with an older time; the epoch if the disk has no times.
+    default Instant writtenAt(Path file) throws IOException {
+        return Instant.EPOCH;
     }
 
     /// Whether the file has another name, as in a backup by hard links.

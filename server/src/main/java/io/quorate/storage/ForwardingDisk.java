@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,11 @@ public abstract class ForwardingDisk implements Disk {
     @Override
     public long inode(Path file) throws IOException {
         return disk.inode(file);
+    }
+
+    @Override
+    public Instant writtenAt(Path file) throws IOException {
+        return disk.writtenAt(file);
     }
 
     @Override

@@ -13,7 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
@@ -101,6 +104,13 @@ public final class RealDisk implements Disk {
             return ThreadLocalRandom.current().nextLong();
         }
         return attributes.get("ino") instanceof Long inode ? inode : 0;
+    }
+
+    @Override
+    public Instant writtenAt(Path file) throws IOException {
+        BasicFileAttributes times = Files.readAttributes(file, BasicFileAttributes.class);
+        return Collections.max(List.of(times.creationTime(), times.lastModifiedTime()))
+                .toInstant();
     }
 
     @Override

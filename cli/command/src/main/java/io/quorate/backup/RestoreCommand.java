@@ -3,6 +3,7 @@ package io.quorate.backup;
 import static io.quorate.runtime.survivor.RestoredDirectory.epochAbove;
 
 import io.quorate.command.CommandException;
+import io.quorate.command.LocalFiles;
 import io.quorate.command.PointInTime;
 import io.quorate.command.Progress;
 import io.quorate.command.ServerLogging;
@@ -11,11 +12,13 @@ import io.quorate.installation.ConfiguredServer;
 import io.quorate.installation.Installation;
 import io.quorate.installation.ServerProcessFinder;
 import io.quorate.model.ServerId;
+import io.quorate.model.ShellWord;
 import io.quorate.model.Zxid;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.storage.StorageFailure;
 import io.quorate.tree.Tree;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -102,6 +105,10 @@ public final class RestoreCommand extends Subcommand {
             return 0;
         } catch (IllegalArgumentException | StorageFailure e) {
             return fail(1, String.valueOf(e.getMessage()));
+        } catch (AccessDeniedException e) {
+            throw e;
+        } catch (IOException e) {
+            return fail(1, "The restore is not complete: " + e + ". Remove the cause, and run the command again.");
         }
     }
 
@@ -142,6 +149,9 @@ public final class RestoreCommand extends Subcommand {
             reportServingEnsemble(targets, newIds, restored.zxid());
             for (Path config : configs) {
                 reportRecoveredMembers(config);
+            }
+            for (RestoreTarget target : targets) {
+                target.markUnfinished();
             }
             for (int i = 0; i < targets.size(); i++) {
                 RestoreTarget target = targets.get(i);
@@ -235,9 +245,10 @@ public final class RestoreCommand extends Subcommand {
             occupied.addAll(target.occupied());
         }
         for (Path files : occupied) {
-            if (movesAside && Files.isSymbolicLink(files)) {
-                throw new CommandException(files
-                        + " is a link, and a new directory would be on another disk. Move its content away yourself.");
+            boolean isLink = Files.isSymbolicLink(files);
+            if (isLink || !LocalFiles.shareFileSystem(files, files.resolveSibling("."))) {
+                throw new CommandException(files + (isLink ? " is a link" : " is a mount point")
+                        + ", and a new directory would be on another disk. Move its content away yourself.");
             }
         }
         if (!occupied.isEmpty() && !movesAside) {
@@ -268,7 +279,7 @@ public final class RestoreCommand extends Subcommand {
         }
         if (id == null) {
             warn(target.data() + " has no myid. A member of an ensemble needs one: echo ID > "
-                    + target.data().resolve("myid"));
+                    + ShellWord.quoted(target.data().resolve("myid")));
         } else {
             target.writeId(id);
             say(target.data() + ": myid is " + id);

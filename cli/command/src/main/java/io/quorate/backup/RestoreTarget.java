@@ -11,10 +11,12 @@ import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.configuration.MyId;
 import io.quorate.runtime.survivor.RestoredDirectory;
 import io.quorate.storage.Disk;
-import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.EpochFiles;
 import io.quorate.storage.directory.LogLocation;
+import io.quorate.storage.directory.UnfinishedCommands;
 import io.quorate.storage.log.LogFile;
+import io.quorate.storage.snapshot.SnapshotFile;
 import io.quorate.tree.Tree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,6 +35,15 @@ import org.jspecify.annotations.Nullable;
 record RestoreTarget(Path data, Path log) {
     private static final Disk DISK = Chapter.DISK;
 
+    /// Holds the new files within a `version-2` that exists. That may be a link or a mount point, on another disk.
+    private static final String STAGE = "restoring";
+
+    private static final List<String> WITHOUT_HISTORY = List.of(STAGE, DataDirectory.LOCK, "lost+found");
+
+    /// What an interrupted restore may have put in place before its snapshot.
+    private static final List<String> BESIDE_SNAPSHOT =
+            List.of(EpochFiles.ACCEPTED, EpochFiles.CURRENT, DataDirectory.FORK);
+
     static RestoreTarget ofConfig(Path file) throws IOException {
         ConfiguredServer server = ConfiguredServer.read(file, null, null);
         if (server.data() == null || server.log() == null) {
@@ -45,11 +56,23 @@ record RestoreTarget(Path data, Path log) {
     List<Path> occupied() throws IOException {
         List<Path> occupied = new ArrayList<>();
         for (Path directory : ConfiguredServer.of(data, log).folders()) {
-            if (Files.exists(directory) && !DISK.list(directory).isEmpty()) {
+            if (Files.isSymbolicLink(directory) && !Files.exists(directory)) {
+                throw new CommandException(directory + " is a link to " + Files.readSymbolicLink(directory)
+                        + ", which does not exist. Mount its disk, or create that directory.");
+            }
+            if (Files.exists(directory) && !DISK.list(directory).stream().allMatch(this::isReplaceable)) {
                 occupied.add(directory);
             }
         }
         return occupied;
+    }
+
+    private boolean isReplaceable(String name) {
+        return WITHOUT_HISTORY.contains(name) || (BESIDE_SNAPSHOT.contains(name) && Files.exists(marker()));
+    }
+
+    private Path marker() {
+        return data.resolve(UnfinishedCommands.RESTORE);
     }
 
     /// Renames the {@link #occupied} directories, and returns their new names.
@@ -120,32 +143,46 @@ record RestoreTarget(Path data, Path log) {
         Path file = data.resolve("myid");
         DISK.writeSynced(file, (id + "\n").getBytes(US_ASCII));
         DISK.syncDirectory(data);
-        LocalFiles.passToOwnerOfDirectory(file);
     }
 
-    /// `version-2` is created atomically, so that a server cannot start on the remains of an interrupted restore.
-    /// The former files stay in place until the new ones are complete.
+    /// Until {@link #write} has succeeded, the server starts on its former files or not at all.
+    void markUnfinished() throws IOException {
+        DISK.createDirectories(marker());
+    }
+
+    /// Call {@link #markUnfinished} first. The former files stay in place until the new ones are complete.
     ///
     /// @return the new names of the directories that were {@link #occupied}
     List<Path> write(Tree state, boolean movesAside) throws IOException {
-        Path unfinished = data.resolve(DataDirectory.UNFINISHED_PREFIX + "restore");
-        LocalFiles.deleteAll(unfinished);
-        try {
-            RestoredDirectory.write(DISK, unfinished, state);
-        } catch (StorageFailure e) {
-            LocalFiles.deleteAll(unfinished);
-            throw e;
-        }
-        List<Path> former = movesAside ? moveAside() : List.of();
         Path files = data.resolve(DataDirectory.VERSION_DIRECTORY);
-        DISK.rename(unfinished.resolve(DataDirectory.VERSION_DIRECTORY), files);
-        DISK.delete(unfinished);
+        boolean staysInPlace = Files.exists(files) && !occupied().contains(files);
+        Path stage = (staysInPlace ? files : marker()).resolve(STAGE);
+        Path made = stage.resolve(DataDirectory.VERSION_DIRECTORY);
+        List<Path> former;
+        LocalFiles.deleteAll(stage);
+        try {
+            RestoredDirectory.write(DISK, stage, state);
+            former = movesAside ? moveAside() : List.of();
+            // With `datadir.autocreate=false`, a server does not create this directory.
+            DISK.createDirectories(log.resolve(DataDirectory.VERSION_DIRECTORY));
+            DISK.createDirectories(files);
+            moveIn(made, files);
+        } finally {
+            LocalFiles.deleteAll(stage);
+        }
+        LocalFiles.deleteAll(marker());
         DISK.syncDirectory(data);
-        LocalFiles.passToOwnerOfDirectory(files);
-        // With `datadir.autocreate=false`, a server does not create this directory.
-        Path logFiles = log.resolve(DataDirectory.VERSION_DIRECTORY);
-        DISK.createDirectories(logFiles);
-        LocalFiles.passToOwnerOfDirectory(logFiles);
         return former;
+    }
+
+    /// The snapshot goes last: with it, a server starts.
+    private static void moveIn(Path made, Path files) throws IOException {
+        for (String name : BESIDE_SNAPSHOT) {
+            DISK.rename(made.resolve(name), files.resolve(name));
+        }
+        DISK.syncDirectory(files);
+        Path snapshot = SnapshotFile.in(DISK, made).getFirst().path();
+        DISK.rename(snapshot, files.resolve(snapshot.getFileName()));
+        DISK.syncDirectory(files);
     }
 }

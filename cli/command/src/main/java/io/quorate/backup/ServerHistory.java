@@ -5,6 +5,7 @@ import io.quorate.command.LocalFiles;
 import io.quorate.command.PointInTime;
 import io.quorate.command.Progress;
 import io.quorate.installation.DataDirectoryOptions;
+import io.quorate.model.ShellWord;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnHeader;
@@ -258,7 +259,7 @@ record ServerHistory(Path snapshots, Path logs, String prefix, boolean knowsLogs
         if (part.logs().isEmpty() && !knowsLogs) {
             throw new CommandException(
                     "There is no txn log in " + logs + ". If the server has a dataLogDir, name its files with --log."
-                            + " To use the snapshot alone, give --log " + snapshots + ".");
+                            + " To use the snapshot alone, give --log " + ShellWord.quoted(snapshots) + ".");
         }
     }
 

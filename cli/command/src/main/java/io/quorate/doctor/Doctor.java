@@ -113,7 +113,8 @@ record Doctor(Findings findings, List<String> summary, List<RunningServer> serve
         try {
             Optional<String> runningServer = ServerProcessFinder.of(configured);
             boolean inUse = runningServer.isPresent();
-            LogLocation.Missing missing = new LogLocation(new RealDisk(), data, log).findMissing();
+            LogLocation.Missing missing =
+                    new LogLocation(new RealDisk(), data, log).findMissing(!configured.isEnsemble());
             if (missing != null && configured.file() != null) {
                 findings.error(
                         log,

@@ -1,6 +1,7 @@
 package io.quorate.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.command.CommandRun;
 import io.quorate.command.ThreeServers;
@@ -284,6 +285,50 @@ final class RestoreCommandTest {
 
         assertThat(Tool.restore(archive(), "--config", config).refused()).contains(old.files() + " exists.");
         assertThat(data).doesNotExist();
+    }
+
+    @Test
+    void aLinkToAnotherDiskStaysAndGetsTheFiles() throws IOException {
+        Chapter _ = chapter(1, history.states().get(2), 25, history.txns(3, 4));
+        Path data = Files.createDirectory(directory.resolve("data"));
+        Path disk = directory.resolve("disk");
+        Path link = Files.createSymbolicLink(data.resolve("version-2"), disk);
+        assertThat(Tool.restore(archive(), "--to", data).refused()).contains(disk + ", which does not exist");
+
+        Files.createDirectories(disk.resolve("lost+found"));
+        String _ = Tool.restore(archive(), "--to", data).succeeded();
+
+        assertThat(link).isSymbolicLink();
+        assertThat(Tool.load(data, data).digest())
+                .isEqualTo(history.states().get(4).digest());
+        assertThat(Tool.restore(archive(), "--to", data).refused()).contains("Move its content away");
+    }
+
+    /// The first server's dataLogDir cannot be created, which shows after its old files were moved aside.
+    @Test
+    void noServerStartsEmptyAfterAFailedRestore() throws IOException {
+        Chapter _ = chapter(1, history.states().get(2), 25, history.txns(3, 4));
+        Path first = directory.resolve("first");
+        Path second = directory.resolve("second");
+        Path log = Files.createFile(directory.resolve("log"));
+        String _ = Tool.restore(archive(), "--to", first).succeeded();
+        Path one =
+                Files.writeString(directory.resolve("1.cfg"), "clientPort=1\ndataDir=" + first + "\ndataLogDir=" + log);
+        Path two = Files.writeString(directory.resolve("2.cfg"), "clientPort=2\ndataDir=" + second);
+        Object[] arguments = {archive(), "--config", one, "--config", two, "--move-aside"};
+
+        assertThat(Tool.restore(arguments).refused()).contains("The restore is not complete");
+        Files.delete(log);
+        assertThatThrownBy(() -> Tool.load(first, log)).hasMessageContaining("run the restore again");
+        assertThatThrownBy(() -> Tool.load(second, second)).hasMessageContaining("run the restore again");
+
+        // As after a kill before the last rename.
+        Files.writeString(Files.createDirectories(second.resolve("version-2")).resolve("acceptedEpoch"), "1000");
+        String _ = Tool.restore(archive(), "--config", one, "--config", two).succeeded();
+        assertThat(Tool.load(first, log).digest())
+                .isEqualTo(history.states().get(4).digest());
+        assertThat(Tool.load(second, second).digest())
+                .isEqualTo(history.states().get(4).digest());
     }
 
     /// The files of a server with a dataLogDir: snapshots at txns 2 and 7, and the txns 3 to 4 and 8 to 9.

@@ -4,6 +4,7 @@ import io.quorate.admin.conditions.ImpasseAdvice;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
 import io.quorate.model.ServerId;
+import io.quorate.model.ShellWord;
 import io.quorate.replica.Impasse;
 import io.quorate.replica.Recovered;
 import io.quorate.runtime.configuration.ServerConfig;
@@ -48,7 +49,7 @@ public record Startup(ServerConfig config) {
                 storage.trustEmptySnapshot(),
                 storage.snapshotForm());
         RealDisk disk = new RealDisk(storage.guards().writesDirectly());
-        logLocation().check();
+        logLocation().check(config.membership().standalone());
         DataDirectory opened = DataDirectory.open(disk, directories.data(), directories.log(), settings);
         for (Path files : List.of(opened.snapshotDirectory(), opened.logDirectory())) {
             if (RestrictedFiles.restrict(files)) {
@@ -67,12 +68,7 @@ public record Startup(ServerConfig config) {
     public Recovered recover(DataDirectory directory, Measurements measurements) {
         new RecoveryMarker(new RealDisk(), config.directories().snapshots()).checkAbsent();
         new ParkingTime(directory.snapshotDirectory()).forget();
-        if (checksCompleteness()) {
-            directory.checkCompleteness();
-        }
-        if (config.membership().standalone()) {
-            directory.trustHistory();
-        }
+        chooseChecks(directory);
         long began = System.nanoTime();
         TreeRecovery recovery = new TreeRecovery(config.znodes().ttlForms());
         Recovered recovered = StorageWork.recover(directory, recovery, mayHeal());
@@ -121,10 +117,14 @@ public record Startup(ServerConfig config) {
         }
     }
 
-    /// Also if this server cannot heal: its members may have changed since the damage.
-    public boolean checksCompleteness() {
-        return config.storage().guards().healsFromPeers()
-                && !config.membership().standalone();
+    /// Call before `directory` is loaded.
+    public void chooseChecks(DataDirectory directory) {
+        if (config.membership().standalone()) {
+            directory.trustHistory();
+        } else if (config.storage().guards().healsFromPeers()) {
+            // Also if this server cannot heal: its members may have changed since the damage.
+            directory.checkCompleteness();
+        }
     }
 
     public boolean mayHeal() {
@@ -176,7 +176,7 @@ public record Startup(ServerConfig config) {
     }
 
     private String configFile() {
-        return config.file() == null ? "ZOO_CFG" : config.file().toString();
+        return config.file() == null ? "ZOO_CFG" : ShellWord.quoted(config.file());
     }
 
     private String directories() {

@@ -167,7 +167,7 @@ public final class DataDirectory implements Closeable {
 
     private <T extends SnapshotSource> RecoveredState<T> recover(Recovery<T> recovery) throws IOException {
         boolean initialized = initializeFiles.exist();
-        if (initialized) {
+        if (initialized || (trustsHistory && historyEnd.isObsolete())) {
             historyEnd.clear();
         }
         if (trustsHistory && settings.autocreateDatabase() && rejoinMarker() == RejoinMarker.NONE) {
@@ -208,14 +208,21 @@ public final class DataDirectory implements Closeable {
     public void checkCompleteness() {
         checksCompleteness = true;
         if (settings.forceSync()) {
-            historyEnd.enable();
+            historyEnd.enable(false);
         }
     }
 
-    /// Makes {@link #load} go by the snapshots and logs alone. A standalone ZooKeeper has no other files, so
-    /// operators delete or replace only these.
+    /// Makes {@link #load} go by the snapshots and logs alone, if they were deleted or replaced. A standalone ZooKeeper
+    /// has no other files, so operators change only these. The server's own snapshots must still have their log.
     public void trustHistory() {
         trustsHistory = true;
+        if (settings.forceSync()) {
+            historyEnd.enable(true);
+        }
+    }
+
+    boolean trustsHistory() {
+        return trustsHistory;
     }
 
     /// Like {@link #load}, for a server that can get its history from the others. It also notices a log that has
@@ -363,7 +370,9 @@ public final class DataDirectory implements Closeable {
     /// @return false if the snapshot was discarded, because the history was truncated or replaced meanwhile
     /// @throws StorageFailure if the snapshot cannot be written; the log is not affected
     public boolean writeSnapshot(SnapshotSource source) {
-        return SnapshotWriter.write(this, snapshotAt(source.zxid()), source, historyRewrites());
+        boolean isWritten = SnapshotWriter.write(this, snapshotAt(source.zxid()), source, historyRewrites());
+        historyEnd.markStale();
+        return isWritten;
     }
 
     SnapshotFile snapshotAt(Zxid zxid) {

@@ -31,7 +31,6 @@ final class DeletedHistory {
                 && LogFile.in(disk, directory.logDirectory()).isEmpty()
                 && EpochFiles.highest(disk, snapshots) > 0) {
             LOG.warn("All snapshots and logs in {} were deleted. Starting without znodes", directory.directories());
-            directory.historyEnd().clear();
             for (String name : RECORDS) {
                 disk.deleteDurably(snapshots.resolve(name));
             }

@@ -27,6 +27,7 @@ final class DirectoryLocks {
     }
 
     void acquire(Path snapshotDirectory, Path logDirectory) throws IOException {
+        UnfinishedCommands.checkNone(disk, snapshotDirectory);
         prepare(snapshotDirectory);
         if (!logDirectory.equals(snapshotDirectory)) {
             prepare(logDirectory);

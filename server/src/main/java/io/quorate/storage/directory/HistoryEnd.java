@@ -5,9 +5,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.quorate.model.Zxid;
 import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
+import io.quorate.storage.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,8 +21,9 @@ import org.slf4j.LoggerFactory;
 /// that is merely behind.
 ///
 /// The zxid is a lower bound, so an update may be late, fail or be lost. Only its removal, before the history is
-/// shortened on purpose, must be durable. The file also holds its own inode number, and a copy is ignored: a backup
-/// of a running server may have an older log than this file. Thread-safe.
+/// shortened on purpose, must be durable. A copy is ignored, as a backup of a running server may have an older log
+/// than this file. So the file also holds a number made of its own inode and its directory's: a copy by hard links has
+/// the same inode. Thread-safe.
 public final class HistoryEnd {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryEnd.class);
 
@@ -29,32 +32,39 @@ public final class HistoryEnd {
     private static final Pattern LINE = Pattern.compile("([0-9a-f]{16}) ([0-9a-f]{16})\n");
 
     private final Disk disk;
+    private final Path directory;
     private final Path path;
     private final ChecksummedFile file;
     private final Supplier<Zxid> durable;
 
     private boolean enabled;
+    private boolean isStandalone;
     private boolean suspended = true;
     private boolean hasWarned;
     private Zxid written = Zxid.ZERO;
 
     HistoryEnd(Disk disk, Path directory, Supplier<Zxid> durable) {
         this.disk = disk;
+        this.directory = directory;
         this.durable = durable;
         path = directory.resolve(NAME);
         file = new ChecksummedFile(disk, directory, NAME);
     }
 
     /// Until this is called, the file is neither read nor written.
-    synchronized void enable() {
+    ///
+    /// @param standalone members and standalone servers ignore each other's file: operators try a server alone, and
+    ///     then give it the files of an ensemble
+    synchronized void enable(boolean standalone) {
         enabled = true;
+        isStandalone = standalone;
     }
 
     /// {@link Zxid#ZERO} if it is unknown.
     synchronized Zxid read() throws IOException {
         try {
             Matcher line = LINE.matcher(enabled ? String.valueOf(file.read()) : "");
-            return line.matches() && HexFormat.fromHexDigitsToLong(line.group(2)) == disk.inode(path)
+            return line.matches() && HexFormat.fromHexDigitsToLong(line.group(2)) == identity()
                     ? new Zxid(HexFormat.fromHexDigitsToLong(line.group(1)))
                     : Zxid.ZERO;
         } catch (StorageFailure failure) {
@@ -62,6 +72,22 @@ public final class HistoryEnd {
             file.delete();
             return Zxid.ZERO;
         }
+    }
+
+    /// Whether the snapshots are no longer those of the recorded history: ZooKeeper or an operator has put the newest
+    /// one there since, or there is none.
+    synchronized boolean isObsolete() throws IOException {
+        if (!disk.exists(path)) {
+            return false;
+        }
+        List<SnapshotFile> snapshots = SnapshotFile.in(disk, directory);
+        return snapshots.isEmpty()
+                || disk.writtenAt(snapshots.getFirst().path()).isAfter(disk.writtenAt(path));
+    }
+
+    /// Call after each snapshot. The next update writes the file even without new txns; see {@link #isObsolete}.
+    synchronized void markStale() {
+        written = Zxid.ZERO;
     }
 
     /// Removes the file durably, and stops updates until {@link #resume}.
@@ -88,15 +114,8 @@ public final class HistoryEnd {
             return;
         }
         try {
-            boolean isNew = !disk.exists(path);
-            if (!isNew && disk.isShared(path)) {
-                // A backup by hard links has the same inode, and its logs may be older. So it is left with no zxid.
-                try (Disk.Output shared = disk.open(path, 0)) {
-                    write(shared, Zxid.ZERO);
-                }
-                disk.delete(path);
-                isNew = true;
-            }
+            // A backup by hard links keeps the old file.
+            boolean isNew = !disk.exists(path) || disk.isShared(path);
             try (Disk.Output output = isNew ? disk.create(path) : disk.open(path, 0)) {
                 write(output, zxid);
                 if (sync || isNew) {
@@ -116,9 +135,14 @@ public final class HistoryEnd {
         }
     }
 
+    private long identity() throws IOException {
+        long inodes = Long.rotateLeft(disk.inode(directory), Integer.SIZE) ^ disk.inode(path);
+        return isStandalone ? ~inodes : inodes;
+    }
+
     private void write(Disk.Output output, Zxid zxid) throws IOException {
         HexFormat hex = HexFormat.of();
-        String line = hex.toHexDigits(zxid.value()) + " " + hex.toHexDigits(disk.inode(path)) + "\n";
+        String line = hex.toHexDigits(zxid.value()) + " " + hex.toHexDigits(identity()) + "\n";
         byte[] content = ChecksummedFile.withChecksum(line).getBytes(ISO_8859_1);
         output.write(content, 0, content.length);
     }

@@ -8,7 +8,7 @@ import java.util.List;
 /// The file `initialize`, with which an operator declares that this server has not lost anything: an empty directory
 /// is new, and a short history is meant to be so. It may be in `dataDir` or in `dataLogDir`, and counts once.
 record InitializeFiles(Disk disk, List<Path> directories) {
-    private static final String NAME = "initialize";
+    static final String NAME = "initialize";
 
     boolean exist() throws IOException {
         for (Path directory : directories) {

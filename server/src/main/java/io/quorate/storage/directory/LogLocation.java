@@ -2,6 +2,7 @@ package io.quorate.storage.directory;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.model.ShellWord;
 import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.StorageFailure.Kind;
@@ -42,9 +43,9 @@ public final class LogLocation {
     /// Call before {@link DataDirectory#open}, which creates a missing directory.
     ///
     /// @throws StorageFailure if the log is missing
-    public void check() {
+    public void check(boolean isStandalone) {
         try {
-            Missing missing = findMissing();
+            Missing missing = findMissing(isStandalone);
             if (missing != null) {
                 throw new StorageFailure(Kind.DIRECTORY, missing.problem() + "; " + missing.remedy());
             }
@@ -54,7 +55,7 @@ public final class LogLocation {
     }
 
     /// Null unless the snapshots have lost the log of their last start.
-    public @Nullable Missing findMissing() throws IOException {
+    public @Nullable Missing findMissing(boolean isStandalone) throws IOException {
         Path recorded = recordedIn(disk, snapshots);
         if (recorded == null
                 || hasLogs(logs)
@@ -67,7 +68,11 @@ public final class LogLocation {
         if (!isMissing) {
             return null;
         }
-        String wayOut = ". If the log is lost, run `rm " + file + "`: this server then loses the writes after its last"
+        // `initialize` also overrules `historyEnd`. A member must not have it, as it would vote without its txns.
+        String command = isStandalone
+                ? "touch " + ShellWord.quoted(snapshots.resolveSibling(InitializeFiles.NAME))
+                : "rm " + ShellWord.quoted(file);
+        String wayOut = ". If the log is lost, run `" + command + "`: this server then loses the writes after its last"
                 + " snapshot, unless other servers have them";
         return recorded.equals(logs)
                 ? new Missing("the txn log is missing: " + logs + " does not exist", "mount its disk" + wayOut)

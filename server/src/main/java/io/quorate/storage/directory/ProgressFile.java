@@ -40,7 +40,9 @@ public record ProgressFile(Disk disk, Path path) {
     /// For one thread at a time.
     public void write(Progress progress) throws IOException {
         byte[] content = contentOf(progress);
-        try (Disk.Output output = disk.exists(path) ? disk.open(path, 0) : disk.create(path)) {
+        // A backup by hard links keeps the old file.
+        boolean isOwn = disk.exists(path) && !disk.isShared(path);
+        try (Disk.Output output = isOwn ? disk.open(path, 0) : disk.create(path)) {
             output.write(content, 0, content.length);
         }
     }

@@ -1,5 +1,6 @@
 package io.quorate.storage.directory;
 
+import io.quorate.model.ShellWord;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.snapshot.SnapshotSource;
@@ -38,6 +39,7 @@ final class Recovery<T extends SnapshotSource> {
     private final StorageSettings settings;
     private final TreeLoader<T> loader;
     private final boolean isRejoining;
+    private final boolean isStandalone;
 
     Recovery(DataDirectory data, TreeLoader<T> loader) {
         this.disk = data.rewriteDisk();
@@ -46,6 +48,7 @@ final class Recovery<T extends SnapshotSource> {
         this.settings = data.settings();
         this.loader = loader;
         this.isRejoining = data.rejoinMarker() != RejoinMarker.NONE;
+        this.isStandalone = data.trustsHistory();
     }
 
     /// @param declaredNew whether the operator has declared that an empty directory starts a new ensemble
@@ -58,12 +61,20 @@ final class Recovery<T extends SnapshotSource> {
     }
 
     private void checkReaches(Zxid last, Zxid knownEnd) {
-        if (knownEnd.isAfter(Zxid.max(last, Zxid.ZERO))) {
-            throw StorageFailure.unusable(
-                    "the log in " + logDirectory + " ends at " + last + ", but had reached " + knownEnd
-                            + ": its newest txns are missing (if you have removed them on purpose, create the file "
-                            + snapshotDirectory.resolveSibling("initialize") + ")");
+        if (!knownEnd.isAfter(Zxid.max(last, Zxid.ZERO))) {
+            return;
         }
+        String problem = "the log in " + logDirectory + " ends at " + last + ", but had reached " + knownEnd
+                + ": its newest txns are missing";
+        Path initialize = snapshotDirectory.resolveSibling(InitializeFiles.NAME);
+        // A standalone server cannot heal, and needs no recovery to go on.
+        throw isStandalone
+                ? new StorageFailure(
+                        StorageFailure.Kind.DIRECTORY,
+                        problem + ". Put the files log.* back. If they are lost, run `touch "
+                                + ShellWord.quoted(initialize) + "`: this server then loses these writes")
+                : StorageFailure.unusable(
+                        problem + " (if you have removed them on purpose, create the file " + initialize + ")");
     }
 
     private RecoveredState<T> loadRepaired(boolean declaredNew, Zxid knownEnd) throws IOException {

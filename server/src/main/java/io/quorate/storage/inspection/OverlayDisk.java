@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -65,6 +66,11 @@ public final class OverlayDisk implements Disk {
     @Override
     public long inode(Path file) throws IOException {
         return versions.containsKey(file) ? 0 : real.inode(file);
+    }
+
+    @Override
+    public Instant writtenAt(Path file) throws IOException {
+        return versions.containsKey(file) ? Instant.MAX : real.writtenAt(file);
     }
 
     private FileVersion version(Path file) throws IOException {

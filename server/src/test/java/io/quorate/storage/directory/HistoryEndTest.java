@@ -17,19 +17,20 @@ final class HistoryEndTest {
 
     private HistoryEnd in(Path directory) {
         var end = new HistoryEnd(new RealDisk(), directory, () -> durable);
-        end.enable();
+        end.enable(false);
         end.resume();
         return end;
     }
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void aBackupByHardLinksLosesTheZxidAndTheServerKeepsIt(@TempDir Path live, @TempDir Path backup)
+    void onlyTheServerReadsAFileThatABackupSharesByHardLink(@TempDir Path live, @TempDir Path backup)
             throws IOException {
         HistoryEnd end = in(live);
         end.advance(false);
         Files.createLink(backup.resolve(HistoryEnd.NAME), live.resolve(HistoryEnd.NAME));
         assertThat(in(live).read()).isEqualTo(new Zxid(1));
+        assertThat(in(backup).read()).isEqualTo(Zxid.ZERO);
 
         durable = new Zxid(2);
         end.advance(false);

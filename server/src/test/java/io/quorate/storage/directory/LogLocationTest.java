@@ -42,7 +42,7 @@ final class LogLocationTest {
     @ValueSource(strings = {"data", "new", "prepared"})
     void logThatIsLeftBehindIsNamed(String dataLogDir) throws IOException {
         Files.createDirectories(root.resolve("prepared/version-2"));
-        assertThatThrownBy(withLogIn(dataLogDir)::check)
+        assertThatThrownBy(() -> withLogIn(dataLogDir).check(false))
                 .hasMessageContainingAll("it was in " + root.resolve("log"), "correct dataLogDir");
     }
 
@@ -50,17 +50,17 @@ final class LogLocationTest {
     @ValueSource(strings = {"data", "log", "new"})
     void logThatIsGoneIsMissingUntilTheOperatorConfirmsIt(String dataLogDir) throws IOException {
         move("log", "unmounted");
-        assertThatThrownBy(withLogIn(dataLogDir)::check).hasMessageContaining("the txn log is missing");
+        assertThatThrownBy(() -> withLogIn(dataLogDir).check(false)).hasMessageContaining("the txn log is missing");
         create("data/initialize");
-        assertThat(withLogIn(dataLogDir).findMissing()).isNull();
+        assertThat(withLogIn(dataLogDir).findMissing(false)).isNull();
     }
 
     @Test
     void logMayMoveToAnotherDiskAndToTheSnapshots() throws IOException {
         move("log", "new");
-        assertThat(withLogIn("new").findMissing()).isNull();
+        assertThat(withLogIn("new").findMissing(false)).isNull();
         move("new/version-2/log.1", "data/version-2/log.1");
-        assertThat(withLogIn("data").findMissing()).isNull();
+        assertThat(withLogIn("data").findMissing(false)).isNull();
         withLogIn("data").record();
         assertThat(root.resolve("data/version-2/logLocation")).doesNotExist();
     }
@@ -68,23 +68,23 @@ final class LogLocationTest {
     @Test
     void logWithoutTxnsNeedNotMove() throws IOException {
         Files.delete(root.resolve("log/version-2/log.1"));
-        assertThat(withLogIn("log").findMissing()).isNull();
-        assertThat(withLogIn("new").findMissing()).isNull();
+        assertThat(withLogIn("log").findMissing(false)).isNull();
+        assertThat(withLogIn("new").findMissing(false)).isNull();
         move("log", "new");
-        assertThat(withLogIn("new").findMissing()).isNull();
+        assertThat(withLogIn("new").findMissing(false)).isNull();
     }
 
     @Test
     void serverWithoutSnapshotsStartsAfresh() throws IOException {
         move("log", "aside");
         Files.delete(root.resolve("data/version-2/snapshot.0"));
-        assertThat(withLogIn("log").findMissing()).isNull();
+        assertThat(withLogIn("log").findMissing(false)).isNull();
     }
 
     @Test
     void damagedFileIsWrittenAgain() throws IOException {
         Path file = Files.write(root.resolve("data/version-2/logLocation"), new byte[20]);
-        withLogIn("log").check();
+        withLogIn("log").check(false);
         withLogIn("log").record();
         assertThat(file).hasContent(root.resolve("log/version-2").toString());
     }

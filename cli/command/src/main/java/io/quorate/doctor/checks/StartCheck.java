@@ -54,8 +54,8 @@ public final class StartCheck {
                 return "";
             }
             TreeRecovery loader = new TreeRecovery(forms);
-            if (config != null && new Startup(config).checksCompleteness()) {
-                directory.checkCompleteness();
+            if (config != null) {
+                new Startup(config).chooseChecks(directory);
             }
             boolean mayHeal = config != null && new Startup(config).mayHeal();
             RecoveredState<Tree> loaded = mayHeal ? directory.loadToleratingDamage(loader) : directory.load(loader);

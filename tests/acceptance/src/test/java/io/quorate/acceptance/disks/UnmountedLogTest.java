@@ -26,6 +26,19 @@ final class UnmountedLogTest extends OnTestbed {
     }
 
     @Test
+    void standaloneServerStartsWithoutItsLogAfterTheOneStepThatItNames() throws Exception {
+        Member server = withUnmountedLog(1);
+        assertRefused(server);
+
+        Path confirmation = server.dataDirectory().resolve("initialize");
+        assertThat(server.log()).content().contains("`touch " + confirmation + "`");
+        Files.createFile(confirmation);
+        server.start();
+        server.awaitServing();
+        assertThat(testbed.connect(server).zk().exists("/written", false)).isNull();
+    }
+
+    @Test
     void memberHealsOnceTheLossIsConfirmed() throws Exception {
         Member member = withUnmountedLog(3);
         assertRefused(member);

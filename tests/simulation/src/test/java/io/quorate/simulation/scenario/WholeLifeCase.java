@@ -118,7 +118,7 @@ final class WholeLifeCase {
             return false;
         });
         try {
-            assertThat(new LogLocation(disk, DATA, LOGS).findMissing() != null)
+            assertThat(new LogLocation(disk, DATA, LOGS).findMissing(false) != null)
                     .as("server %s refuses to start", server)
                     .isEqualTo(state == DirectoryState.NO_LOG_DIRECTORY);
         } catch (IOException e) {

@@ -152,12 +152,26 @@ refuse_utf16() { # refuse_utf16 EXIT_CODE
   fi
 }
 
-# directory_of KEY: the same for a directory. ZooKeeper reads a trailing comment as part of the name; if the data are
+# beside_config NAME: replaces a leading ${configDir} with the directory of the configuration, as the server does.
+beside_config() {
+  # shellcheck disable=SC2016  # the text is meant literally
+  local variable='${configDir}' rest directory=""
+  rest=${1#"$variable"}
+  if [ "$rest" != "$1" ]; then
+    directory=$(CDPATH="" cd -P -- "$(dirname -- "$ZOOCFG")" && pwd)
+    while [ "${rest#/../}" != "$rest" ]; do
+      directory=${directory%/*} rest=${rest#/..}
+    done
+  fi
+  printf '%s\n' "$directory$rest"
+}
+
+# directory_of KEY: the setting of a directory. ZooKeeper reads a trailing comment as part of the name; if the data are
 # in a directory of that name, it is used.
 directory_of() {
   local meant named
-  meant=$(setting "$1")
-  named=$(written "$1")
+  meant=$(beside_config "$(setting "$1")")
+  named=$(beside_config "$(written "$1")")
   if [ "$named" != "$meant" ] && [ ! -d "$meant/version-2" ] && [ -d "$named/version-2" ]; then meant=$named; fi
   printf '%s\n' "$meant"
 }

@@ -69,7 +69,7 @@ public final class WindowsTour {
         Path data = Files.createDirectory(home(id).resolve("data"));
         Files.writeString(data.resolve("myid"), id + " \r\n");
         String text = Files.readString(home(id).resolve("conf/zoo_sample.cfg"))
-                .replace("dataDir=/tmp/zookeeper", "dataDir=" + data)
+                .replace("dataDir=${configDir}/../data", "dataDir=" + data)
                 .replace("clientPort=2181", "clientPort=" + (port + id - 1))
                 + "clientPortAddress=127.0.0.1\r\nadmin.serverPort=" + (port + 5899 + id);
         text += id == 3 ? "\r\ndataLogDir=" + home(id).resolve("txns") : "";

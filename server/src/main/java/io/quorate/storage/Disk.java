@@ -4,7 +4,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +28,10 @@ public interface Disk {
         return 0;
     }
 
-    /// When the file was last written, or created as a copy with an older time; the epoch if the disk has no times.
-    default Instant writtenAt(Path file) throws IOException {
-        return Instant.EPOCH;
+    /// Whether `file` was written, copied or moved to its place after `reference` was last written. False if the disk
+    /// has no times.
+    default boolean isPlacedAfter(Path file, Path reference) throws IOException {
+        return false;
     }
 
     /// Whether the file has another name, as in a backup by hard links.

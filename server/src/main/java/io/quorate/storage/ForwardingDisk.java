@@ -4,7 +4,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +41,8 @@ public abstract class ForwardingDisk implements Disk {
     }
 
     @Override
-    public Instant writtenAt(Path file) throws IOException {
-        return disk.writtenAt(file);
+    public boolean isPlacedAfter(Path file, Path reference) throws IOException {
+        return disk.isPlacedAfter(file, reference);
     }
 
     @Override

@@ -15,8 +15,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
-import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
@@ -107,10 +105,16 @@ public final class RealDisk implements Disk {
     }
 
     @Override
-    public Instant writtenAt(Path file) throws IOException {
+    public boolean isPlacedAfter(Path file, Path reference) throws IOException {
+        FileTime written = Files.getLastModifiedTime(reference);
         BasicFileAttributes times = Files.readAttributes(file, BasicFileAttributes.class);
-        return Collections.max(List.of(times.creationTime(), times.lastModifiedTime()))
-                .toInstant();
+        // Only the ctime shows a move. A recursive chown also changes it, but then that of the reference, too.
+        boolean isMoved = written.equals(unixAttributes(reference, "ctime").get("ctime"))
+                && unixAttributes(file, "ctime").get("ctime") instanceof FileTime changed
+                && changed.compareTo(written) > 0;
+        return isMoved
+                || times.creationTime().compareTo(written) > 0
+                || times.lastModifiedTime().compareTo(written) > 0;
     }
 
     @Override

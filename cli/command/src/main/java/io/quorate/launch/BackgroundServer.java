@@ -68,6 +68,8 @@ public final class BackgroundServer {
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
+        // A backup by hard links keeps the old file.
+        Files.deleteIfExists(pidFile);
         Files.writeString(pidFile, Long.toString(process.pid()));
         return process.waitFor(START_SECONDS, TimeUnit.SECONDS)
                 ? print(1, "Starting zookeeper ... FAILED TO START; see " + log)

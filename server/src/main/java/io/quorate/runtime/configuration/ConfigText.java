@@ -41,7 +41,7 @@ public record ConfigText(
             throw new InvalidConfigException(file + " file is missing");
         }
         try {
-            return parse(Files.readString(file, StandardCharsets.ISO_8859_1)).resolveDataDirs();
+            return parse(Files.readString(file, StandardCharsets.ISO_8859_1)).resolveDataDirs(file);
         } catch (IOException e) {
             throw new InvalidConfigException(file + " cannot be read: " + e);
         }
@@ -102,6 +102,25 @@ public record ConfigText(
             entries.put(key, effectiveValue);
         });
         return new ConfigText(entries, verbatim.entries, read.repeated, warnings);
+    }
+
+    /// Like {@link #resolveDataDirs()}, for the content of `file`; see {@link SampleDataDir}.
+    ConfigText resolveDataDirs(Path file) throws InvalidConfigException {
+        ConfigText expanded = new ConfigText(expand(entries, file), expand(verbatim, file), repeated, warnings);
+        ConfigText found = expanded.resolveDataDirs();
+        return new ConfigText(found.entries, verbatim, repeated, found.warnings);
+    }
+
+    private static SortedMap<String, String> expand(SortedMap<String, String> values, Path file)
+            throws InvalidConfigException {
+        SortedMap<String, String> expanded = new TreeMap<>(values);
+        for (String key : DIRECTORIES) {
+            String name = values.get(key);
+            if (name != null) {
+                expanded.put(key, SampleDataDir.expand(name, file));
+            }
+        }
+        return expanded;
     }
 
     /// Returns a copy in which `dataDir` and `dataLogDir` name the directories that hold the data. An earlier

@@ -7,6 +7,7 @@ import io.quorate.model.ServerId;
 import io.quorate.model.ShellWord;
 import io.quorate.replica.Impasse;
 import io.quorate.replica.Recovered;
+import io.quorate.runtime.configuration.SampleDataDir;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.RestrictedFiles;
@@ -21,6 +22,7 @@ import io.quorate.tree.Tree;
 import io.quorate.zab.quorum.Configurations;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,6 +51,11 @@ public record Startup(ServerConfig config) {
                 storage.trustEmptySnapshot(),
                 storage.snapshotForm());
         RealDisk disk = new RealDisk(storage.guards().writesDirectly());
+        Optional<String> leftBehind = Optional.ofNullable(config.file())
+                .flatMap(file -> SampleDataDir.findDataLeftBehind(file, directories.data()));
+        if (leftBehind.isPresent()) {
+            throw new StorageFailure(StorageFailure.Kind.DIRECTORY, leftBehind.get());
+        }
         logLocation().check(config.membership().standalone());
         DataDirectory opened = DataDirectory.open(disk, directories.data(), directories.log(), settings);
         for (Path files : List.of(opened.snapshotDirectory(), opened.logDirectory())) {

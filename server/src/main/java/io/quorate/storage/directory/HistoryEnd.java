@@ -81,8 +81,7 @@ public final class HistoryEnd {
             return false;
         }
         List<SnapshotFile> snapshots = SnapshotFile.in(disk, directory);
-        return snapshots.isEmpty()
-                || disk.writtenAt(snapshots.getFirst().path()).isAfter(disk.writtenAt(path));
+        return snapshots.isEmpty() || disk.isPlacedAfter(snapshots.getFirst().path(), path);
     }
 
     /// Call after each snapshot. The next update writes the file even without new txns; see {@link #isObsolete}.

@@ -9,7 +9,6 @@ import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -69,8 +68,8 @@ public final class OverlayDisk implements Disk {
     }
 
     @Override
-    public Instant writtenAt(Path file) throws IOException {
-        return versions.containsKey(file) ? Instant.MAX : real.writtenAt(file);
+    public boolean isPlacedAfter(Path file, Path reference) throws IOException {
+        return !versions.containsKey(reference) && (versions.containsKey(file) || real.isPlacedAfter(file, reference));
     }
 
     private FileVersion version(Path file) throws IOException {

@@ -17,10 +17,10 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -32,6 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A standalone server has logged three txns, and has stopped. Then an operator changes its files.
 @DisabledOnOs(OS.WINDOWS)
@@ -107,13 +109,37 @@ final class StartupTest {
         assertThat(start(data)).isEqualTo(Zxid.of(1, 3));
     }
 
-    @Test
-    void aSnapshotThatWasCopiedInLaterNeedsNoLog() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSnapshotThatWasPutThereLaterNeedsNoLog(boolean isCopied) throws Exception {
         Files.delete(file("log.100000001"));
-        Files.setLastModifiedTime(file(HistoryEnd.NAME), FileTime.from(Instant.now()));
-        Files.setLastModifiedTime(
-                file("snapshot.0"), FileTime.from(Instant.now().plusSeconds(1)));
+        awaitALaterFileTime();
+        Path saved = Files.move(file("snapshot.0"), elsewhere.resolve("saved"));
+        if (isCopied) {
+            Files.copy(saved, file("snapshot.0"), StandardCopyOption.COPY_ATTRIBUTES);
+        } else {
+            Files.move(saved, file("snapshot.0"));
+        }
         assertThat(start(data)).isEqualTo(Zxid.ZERO);
+    }
+
+    @Test
+    void aRecursiveChmodDoesNotHideTheLoss() throws Exception {
+        Files.delete(file("log.100000001"));
+        awaitALaterFileTime();
+        for (Path each : list(file("."))) {
+            Files.setPosixFilePermissions(each, PosixFilePermissions.fromString("rw-rw----"));
+        }
+        assertThatThrownBy(() -> start(data)).hasMessageContaining("its newest txns are missing");
+    }
+
+    /// The clock of a file system advances in steps.
+    private void awaitALaterFileTime() throws IOException {
+        FileTime stopped = Files.getLastModifiedTime(file(HistoryEnd.NAME));
+        Path probe = elsewhere.resolve("probe");
+        while (Files.getLastModifiedTime(Files.writeString(probe, "now")).compareTo(stopped) <= 0) {
+            Thread.onSpinWait();
+        }
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.quorate.acceptance.harness.Archive;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.harness.Command;
 import io.quorate.harness.Ports;
+import io.quorate.runtime.configuration.ConfigText;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -57,6 +58,30 @@ final class SavedConfigurationTest extends OnTestbed {
         save(text, charset);
         assertThat(run("zkServer.sh", "stop").succeeded())
                 .contains("could not find file " + directory + "/zookeeper_server.pid");
+    }
+
+    @Test
+    void theScriptsAndTheServerFindTheSameDirectoryInTheSample() throws Exception {
+        Path home = Files.createDirectories(testbed.directory().resolve("an installation"))
+                .toRealPath();
+        Path config = Files.copy(
+                Archive.unpackedOnce().resolve("conf/zoo_sample.cfg"),
+                Files.createDirectory(home.resolve("conf")).resolve("zoo.cfg"));
+
+        assertThat(ConfigText.read(config).entries()).containsEntry("dataDir", home + "/data");
+        assertThat(run("zkServer-initialize.sh", "--configfile=an installation/conf/zoo.cfg")
+                        .succeeded())
+                .contains(home + "/data/myid");
+        assertThat(home.resolve("data/initialize")).exists();
+        assertThat(home.resolve("data/unfinished-initialize")).doesNotExist();
+    }
+
+    @Test
+    void anInitializationThatFailsHalfwayLeavesItsMarker() throws IOException {
+        Files.createDirectories(testbed.directory().resolve("d/version-2"));
+        save("dataDir=d\ndataLogDir=zoo.cfg\n", UTF_8);
+        assertThat(run("zkServer-initialize.sh", "--force").exitCode()).isEqualTo(1);
+        assertThat(testbed.directory().resolve("d/unfinished-initialize")).exists();
     }
 
     @ParameterizedTest

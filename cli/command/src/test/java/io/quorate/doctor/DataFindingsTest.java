@@ -74,7 +74,8 @@ final class DataFindingsTest {
                 temporary.resolve("zoo.cfg"), "clientPort=1\ndataDir=" + server.data + "\ndataLogDir=" + log);
         CommandRun run = CommandRun.of(new DoctorCommand(), config);
         assertThat(run.exitCode()).isEqualTo(1);
-        assertThat(run.out()).containsIgnoringWhitespaces("the txn log is missing", "rm " + server.file("logLocation"));
+        assertThat(run.out())
+                .containsIgnoringWhitespaces("the txn log is missing", "touch " + server.data.resolve("initialize"));
     }
 
     @Test

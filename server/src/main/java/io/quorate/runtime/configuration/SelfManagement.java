@@ -65,6 +65,9 @@ public record SelfManagement(
 
     /// This server's line with the client addresses to listen on. An advertised host need not be a local address.
     public @Nullable Member bound(@Nullable Member own) {
+        if (own != null && removesClientAddresses()) {
+            return new Member(own.server(), own.addresses(), own.role(), null);
+        }
         return own == null || advertisedHost == null ? own : withClientHost(own, "0.0.0.0");
     }
 

@@ -62,6 +62,15 @@ final class SaslServerHandler extends ByteToMessageDecoder {
         }
     }
 
+    /// A server with a smaller id that does not authenticate sends only its hello, and closes the connection. Without
+    /// that hello, this server would neither dial back at once nor look up the peer's new address.
+    @Override
+    protected void decodeLast(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+        if (!required && !busy && !done && exchange == null && in.isReadable()) {
+            out.add(in.readRetainedSlice(in.readableBytes()));
+        }
+    }
+
     /// Removes the packet from `in`, but keeps the preamble before it.
     private static void removePacket(ByteBuf in, int preambleBytes, SaslPacket packet) {
         int bytes = packet.bytes();

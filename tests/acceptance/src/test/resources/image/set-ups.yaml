@@ -59,7 +59,10 @@ official variables, and volumes of root:
     echo ruok | nc -w 30 localhost 2181 | grep imok
     zkCli.sh create /a
     stat -c %U /datalog/version-2/log.* | grep -x zookeeper
-    curl -sf -o /dev/null -H 'Authorization: digest a:b' server:8081/commands/snapshot
+    for login in ip 'digest a:b'; do
+      curl -s -o /dev/null -w '%{http_code}' -H "Authorization: $login" server:8081/commands/snapshot | grep '40[13]'
+    done
+    curl -sf -o /dev/null -H "Authorization: Bearer $(cat /data/admin.token)" server:8081/commands/snapshot
     curl -s localhost:8081/console/ | grep 'Not found'
 
 a volume at /data alone has all writes, and no log that the official image would reject:
@@ -82,7 +85,7 @@ an arbitrary user on a read-only root:
   volumes: [/data, /conf]
   ports: [2181, 8080]
   uid: 4711
-  then: zkCli.sh create /a
+  then: zkCli.sh create /a && test -z "$(find /data/version-2/{log,snapshot}.* /data/admin.token -perm /o=rwx)"
 
 an entry point of one's own with gosu and the default variables:
   quick: true
@@ -169,6 +172,8 @@ Bitnami with anonymous clients:
     zkCli.sh create /a
     ls /bitnami/zookeeper/data/version-2/log.*
     curl -sf localhost:8080/commands/ruok
+    curl -s -o /dev/null -w '%{http_code}' -H 'Authorization: ip' localhost:8080/commands/snapshot | grep '40[13]'
+    curl -sf -o /dev/null -H "Authorization: Bearer $(cat /bitnami/zookeeper/data/admin.token)" localhost:8080/commands/snapshot
 
 Bitnami with authentication, as its chart starts it:
   quick: true
@@ -188,6 +193,13 @@ Bitnami with authentication, as its chart starts it:
     grep -xz -e -Xlog:async /proc/1/cmdline
     test "$(jps | grep Main)" = '1 QuorumPeerMain'
 
+the first start of Confluent's usual compose file:
+  quick: true
+  env: {ZOOKEEPER_CLIENT_PORT: 2181, ZOOKEEPER_TICK_TIME: 2000}
+  ports: [2181, 8080]
+  uid: 1000
+  log: [paths of the confluent image]
+
 Confluent with JMX, a GC log and SASL:
   quick: true
   env:
@@ -195,6 +207,7 @@ Confluent with JMX, a GC log and SASL:
     ZOOKEEPER_TCP_KEEP_ALIVE: true
     ZOOKEEPER_AUTH_PROVIDER_SASL: org.apache.zookeeper.server.auth.SASLAuthenticationProvider
     JMX_PORT: 9101
+    QUORATE_START_EMPTY: true
     KAFKA_OPTS: -Xloggc:/var/log/kafka/gc.log -Djava.security.auth.login.config=/etc/zookeeper/secrets/jaas
       -Dzookeeper.sessionRequireClientSASLAuth=true
   volumes: [/etc/zookeeper/secrets]
@@ -208,6 +221,7 @@ Confluent with JMX, a GC log and SASL:
     zookeeper-shell localhost:32181 create /a
     cub zk-ready localhost:32181 60
     curl -s -H 'Authorization: digest a:b' server:8080/commands/snapshot | grep 'Only localhost'
+    curl -sf -o /dev/null -H "Authorization: Bearer $(cat /var/lib/zookeeper/data/admin.token)" server:8080/commands/snapshot
 
 Confluent with only a TLS port:
   env:

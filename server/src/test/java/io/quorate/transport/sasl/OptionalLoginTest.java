@@ -17,7 +17,8 @@ final class OptionalLoginTest {
     @ValueSource(booleans = {false, true})
     void aHelloThatNothingFollowsCountsUnlessALoginIsRequired(boolean required) {
         var channel = new EmbeddedChannel();
-        new PeerAuthentication(null, Login.withPassword("a", "b"), required, new PeerPrincipals("", false), name -> name)
+        new PeerAuthentication(
+                        null, Login.withPassword("a", "b"), required, new PeerPrincipals("", false), name -> name)
                 .accept(channel, in -> HELLO_BYTES, cause -> {});
 
         assertThat(channel.writeInbound(Unpooled.wrappedBuffer(new byte[HELLO_BYTES])))

@@ -43,7 +43,7 @@ public final class SessionTracker {
         this(tickMillis, (session, expiryMillis) -> {});
     }
 
-    /// @param onTouched called with the new expiry time when a touch has changed it
+    /// @param onTouched called with the expiry time after a touch, unless the touch has led to the same time as the last
     public SessionTracker(int tickMillis, ObjLongConsumer<SessionId> onTouched) {
         this.onTouched = onTouched;
         Invariant.check(tickMillis > 0, "tickTime must be positive: %s ms", tickMillis);
@@ -56,7 +56,8 @@ public final class SessionTracker {
         touch(session, timeoutMillis, nowMillis);
     }
 
-    /// Restarts the timeout of a session. The latest touch wins, even if its timeout is shorter.
+    /// Restarts the timeout of a session. A shorter timeout never makes the session expire earlier than before: its
+    /// client may not have got the reply that shortened the timeout, and then still counts on the former one.
     ///
     /// @return whether the session is alive; a closing or unknown session is not changed
     public boolean touch(SessionId session, int timeoutMillis, long nowMillis) {
@@ -65,8 +66,10 @@ public final class SessionTracker {
             return false;
         }
         long expiryMillis = nowMillis + timeoutMillis;
-        if (expiryMillis >= tracked.bucket || expiryMillis < tracked.bucket - tickMillis) {
+        if (expiryMillis >= tracked.bucket || tracked.bucket == NEVER) {
             enterBucket(session, tracked, bucketOf(expiryMillis));
+            onTouched.accept(session, tracked.bucket);
+        } else if (expiryMillis < tracked.bucket - tickMillis) {
             onTouched.accept(session, tracked.bucket);
         }
         return true;

@@ -45,11 +45,13 @@ class SessionTrackerTest {
     }
 
     @Test
-    void theLastTouchWinsEvenIfItIsTheShorterOne() {
+    void aShorterTimeoutAppliesOnlyAfterTheLongerOneHasRunOut() {
         tracker.add(A, 20_000, 10_300);
         tracker.touch(A, 2000, 10_400);
+        assertThat(tracker.nextExpiryMillis()).isEqualTo(31_000);
 
-        assertThat(tracker.nextExpiryMillis()).isEqualTo(13_000);
+        tracker.touch(A, 2000, 30_400);
+        assertThat(tracker.nextExpiryMillis()).isEqualTo(33_000);
     }
 
     @Test

@@ -74,7 +74,9 @@ final class Inheritance {
         untouched.forEach((session, fullMillis) -> {
             Expiry former = newest.continuedAt(session, begun.millis());
             if (former != null) {
-                Expiry expiry = begun.mayRestart() && !former.wasRestarted() ? new Expiry(fullMillis, true) : former;
+                // A reconnect may have given the client a longer timeout than its createSession txn has.
+                Expiry restarted = new Expiry(Math.max(fullMillis, former.atMillis()), true);
+                Expiry expiry = begun.mayRestart() && !former.wasRestarted() ? restarted : former;
                 begun.sessions().setExpiry(session, expiry.atMillis());
                 changes.put(session, expiry);
             }

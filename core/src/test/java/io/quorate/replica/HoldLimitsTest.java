@@ -241,7 +241,7 @@ class HoldLimitsTest {
     }
 
     @Test
-    void setWatchesBehindAWriteDisconnects() {
+    void setWatchesIsHeldLikeAnyRead() {
         ensemble.begin();
         TestClient behindWrite = ensemble.open(1);
         TestClient held = ensemble.open(1);
@@ -252,10 +252,10 @@ class HoldLimitsTest {
         behindWrite.send(setWatches);
         ensemble.kill(2, 3);
         held.send(setWatches);
-        assertThat(behindWrite.closedBecause).contains("restored its watches");
 
         ensemble.start(2);
         ensemble.passUntilServing(1);
+        assertThat(behindWrite.read()).containsExactly("CREATE /a: OK", "event CREATED /a", "SET_WATCHES: OK");
         assertThat(held.read()).containsExactly("event CREATED /a", "SET_WATCHES: OK");
     }
 

@@ -38,6 +38,7 @@ class HoldUnderScriptedLeaderTest {
 
     @Test
     void newEpochNeedsNeitherRevalidationNorSync() {
+        leader.failover = LOGS_MOVES;
         TestClient client = begin();
         client.setData("/");
         client.setData("/");
@@ -51,64 +52,36 @@ class HoldUnderScriptedLeaderTest {
     // ---- the same leader
 
     @Test
-    void sessionsAreRevalidatedAndWritesWaitForASync() {
+    void sessionsAreRevalidatedAndRequestsWaitForASync() {
         TestClient client = begin();
-        TestClient idle = leader.open();
-        client.setData("/");
-        client.setData("/");
+        TestClient writing = leader.open();
+        writing.setData("/");
         leader.breakLink();
-        idle.exists("/");
-
+        client.exists("/");
         leader.lead(1);
-        assertThat(leader.requestNames()).containsExactly("REVALIDATE", "REVALIDATE", "SYNC 0");
+        assertThat(writing.closedBecause).contains("since it sent a write");
+        assertThat(leader.requestNames()).containsExactly("REVALIDATE", "SYNC 0");
 
         leader.send(new PeerMessage.Revalidated(client.session, true));
-        leader.send(new PeerMessage.Revalidated(idle.session, true));
-        leader.commit(leader.setData(client.session, 1));
-        assertThat(client.read()).containsExactly("SET_DATA /: OK");
-        assertThat(idle.read()).isEmpty();
-        assertThat(leader.requests()).isEmpty();
+        assertThat(client.read()).isEmpty();
 
         leader.send(new PeerMessage.Synced());
-        assertThat(leader.requestNames()).containsExactly("SET_DATA 2");
-        assertThat(idle.read()).containsExactly("EXISTS /: OK");
+        assertThat(leader.requests()).isEmpty();
+        assertThat(client.read()).containsExactly("EXISTS /: OK");
         assertThat(client.received)
                 .filteredOn(ServerMessage.Handshake.class::isInstance)
                 .hasSize(1);
     }
 
-    /// The client must not see a failure, because the second copy may still succeed.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void lateCopyThatFailsFirstDisconnectsTheClient(boolean multi) {
+    void writeThatFailsWithSessionMovedDisconnectsTheClient(boolean multi) {
         TestClient client = begin();
         client.send(Requests.multi(new Request.SetData("/", null, -1)));
-        rejoin(client);
-
         leader.commit(leader.txn(client.session, 1, multi ? new Txn.Multi(List.of(MOVED)) : MOVED));
 
         assertThat(client.read()).isEmpty();
         assertThat(ensemble.closeReasons).containsExactly(DisconnectReason.SESSION_MOVED);
-    }
-
-    @Test
-    void lateCopyThatFailsLaterIsIgnored() {
-        TestClient client = begin();
-        client.setData("/");
-        rejoin(client);
-
-        leader.commit(leader.setData(client.session, 1));
-        leader.commit(leader.txn(client.session, 1, MOVED));
-        leader.breakLinkAndLead(2);
-
-        assertThat(client.read()).containsExactly("SET_DATA /: OK");
-        assertThat(client.isConnected()).isTrue();
-    }
-
-    private void rejoin(TestClient client) {
-        leader.breakLinkAndLead(1);
-        leader.send(new PeerMessage.Revalidated(client.session, true));
-        leader.send(new PeerMessage.Synced());
     }
 
     @Test
@@ -168,6 +141,7 @@ class HoldUnderScriptedLeaderTest {
     /// The txn is applied for the next election, but it is not committed.
     @Test
     void lossBeforeTheSyncStopsTheReplies() {
+        leader.failover = LOGS_MOVES;
         TestClient client = begin();
         client.setData("/");
         leader.breakLinkAndLead(1);
@@ -199,6 +173,27 @@ class HoldUnderScriptedLeaderTest {
     }
 
     // ---- moves that no txn records
+
+    /// The client may have moved, and read at its new server that the write has not happened.
+    @ParameterizedTest
+    @ValueSource(strings = {"the lost one", "the new one", "one in between"})
+    void noWriteIsSentLateIfALeaderMayHaveRunZooKeeper(String zooKeeper) {
+        leader.failover = zooKeeper.equals("the lost one") ? PeerCapabilities.NONE : LOGS_MOVES;
+        TestClient answered = begin();
+        TestClient unanswered = leader.open();
+        TestClient held = leader.open();
+        answered.setData("/");
+        unanswered.setData("/");
+        leader.breakLink();
+        held.setData("/");
+        leader.failover = zooKeeper.equals("the new one") ? PeerCapabilities.NONE : LOGS_MOVES;
+        leader.lead(zooKeeper.equals("one in between") ? 3 : 2, leader.setData(answered.session, 1));
+
+        assertThat(leader.requests()).isEmpty();
+        assertThat(List.of(unanswered, held)).allMatch(client -> client.closedBecause.contains("since it sent a write"));
+        assertThat(answered.read()).containsExactly("SET_DATA /: OK");
+        assertThat(answered.isConnected()).isTrue();
+    }
 
     @Test
     void txnOfAnotherConnectionDisconnects() {
@@ -304,6 +299,7 @@ class HoldUnderScriptedLeaderTest {
     void leaderWithoutExtensionsLosesTheClientsThatUseThem() {
         ensemble.writes = new WriteSettings(false, false, true);
         leader.extensions = true;
+        leader.failover = LOGS_MOVES;
         TestClient plain = begin();
         TestClient informed = leader.open();
         TestClient writing = leader.open();

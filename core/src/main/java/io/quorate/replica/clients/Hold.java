@@ -1,5 +1,8 @@
 package io.quorate.replica.clients;
 
+import io.quorate.model.OpCode;
+import java.util.stream.Stream;
+import java.util.function.BooleanSupplier;
 import io.quorate.model.Invariant;
 import io.quorate.operation.Extensions;
 import io.quorate.protocol.client.Request;
@@ -38,12 +41,12 @@ import org.jspecify.annotations.Nullable;
 /// | when | see |
 /// | --- | --- |
 /// | at once, if holding is off or unsafe | {@link #mayStart} |
-/// | at once, if it was restoring its watches | the constructor |
 /// | after `maxClientHoldMillis`, or earlier so that it can still reach another server | {@link #heldUntilNanos} |
 /// | during the election, if this server cannot return soon | {@link #cannotSucceed} |
 /// | under the next leader, if it has seen more, or cannot be told what it has missed | {@link #catchUp} |
 /// | under the same leader, if its earlier writes may still arrive there | {@link #canRejoin} |
 /// | if its session has ended, may have moved, or needs missing extensions | {@link #closeClientsThatCannotContinue} |
+/// | if a write is unanswered, and a leader does not log moves | {@link #closeClientsThatCannotContinue} |
 /// | if a write is still unanswered after it has been resent twice | {@link #closeClientsThatCannotContinue} |
 /// | at most 500 ms into the hold, if it is still connecting | {@link #takesHandshakes} |
 /// | when read-only mode starts, or this server leads with `leaderServes=no` | {@link #abandon} |
@@ -73,6 +76,8 @@ final class Hold {
     private final boolean hadExtensions;
 
     private final boolean hadObserverMaster;
+    private final boolean hadLoggedMoves;
+    private final BooleanSupplier mayBeMixed;
     private final long startedAtNanos;
     private final long maxNanos;
     private final Timer handshakeWait = new Timer(Timeout.HELD_HANDSHAKES);
@@ -104,6 +109,8 @@ final class Hold {
         hadExtensions = lost.supportsExtensions();
 
         hadObserverMaster = lost.hasObserverMaster();
+        hadLoggedMoves = lost.logsSessionMoves();
+        mayBeMixed = () -> context.software().mayBeMixed(context.membership().configurations());
         startedAtNanos = clock.nowNanos();
         maxNanos = TimeUnit.MILLISECONDS.toNanos(settings.failover().maxHoldMillis());
         handshakeWait.start(startedAtNanos, Math.min(HANDSHAKE_NANOS, maxNanos));
@@ -112,10 +119,6 @@ final class Hold {
         if (!lost.logsSessionMoves()) {
             clients.unordered().forEach(Client::markMayHaveMovedUnlogged);
         }
-        // A setWatches request replays the changes up to the newest state, so it cannot run at an earlier one.
-        closeIf(
-                client -> client.queue().stream().anyMatch(pending -> pending.request() instanceof Request.SetWatches),
-                "the leader was lost while the client restored its watches");
         clients.all().stream()
                 .map(client -> new Deadline(
                         Math.min(startedAtNanos + maxNanos, heldUntilNanos(client, sessionsRenewedNanos, settings)),
@@ -331,6 +334,11 @@ final class Hold {
         closeIf(
                 client -> clock.nowNanos() - client.lastRequestNanos() > client.timeoutNanos() * 2 / 3,
                 "the client is silent and may have moved to another server");
+        boolean mayHaveMissedZooKeeper = history.currentEpoch() > epoch + 1 && mayBeMixed.getAsBoolean();
+        if (!hadLoggedMoves || !leader.logsSessionMoves() || mayHaveMissedZooKeeper) {
+            // The write would take effect after the client has given it up, and has read elsewhere that it failed.
+            closeIf(this::hasUnansweredWrite, "the client may have moved to another server since it sent a write");
+        }
         if (leader.hasObserverMaster() && !leader.logsSessionMoves()) {
             closeIf(client -> true, "the observer master does not track the moves of held sessions");
         }
@@ -338,6 +346,16 @@ final class Hold {
             closeIf(Hold::usesExtensions, "the new leader does not support the extension operations");
         }
         closeIf(client -> client.hasResentInVain(MAX_RESENDS), "the leader was lost whenever a write was sent again");
+    }
+
+    /// A local session cannot move.
+    private boolean hasUnansweredWrite(Client client) {
+        return !localSessions.contains(client.session())
+                && Stream.concat(
+                                client.queue().stream().map(Client.PendingRequest::request),
+                                requests.getOrDefault(client.connection(), List.of()).stream()
+                                        .map(Event.ClientRequest::request))
+                        .anyMatch(request -> request.op().kind() == OpCode.Kind.WRITE);
     }
 
     private static boolean usesExtensions(Client client) {

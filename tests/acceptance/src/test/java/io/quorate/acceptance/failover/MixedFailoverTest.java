@@ -5,6 +5,8 @@ import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.quorate.acceptance.load.Writers;
+import java.util.function.Consumer;
 import io.quorate.acceptance.harness.Agreement;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Fault;
@@ -31,7 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Quorate keeps its clients in an ensemble with ZooKeeper's servers.
+/// Quorate keeps its clients in an ensemble with ZooKeeper's servers. Under a ZooKeeper leader, a client with an
+/// unanswered write reconnects.
 final class MixedFailoverTest extends OnTestbed {
     private final Loads loads = new Loads(testbed);
 
@@ -39,6 +42,18 @@ final class MixedFailoverTest extends OnTestbed {
         loads.finish();
         ensemble.awaitServing();
         TreeImage _ = Agreement.assertSameTrees(ensemble);
+    }
+
+    /// Writers may lose their connection, but neither their session nor a write. An idle client stays connected.
+    private void assertSurvive(Ensemble ensemble, Member server, Consumer<Writers> fault) throws Exception {
+        StockClient idle = loads.connect(server);
+        Writers writers = testbed.closing(new Writers(server.address(), 2, Writers.PAUSE, Load.SESSION_MILLIS));
+        writers.awaitProgress();
+        fault.accept(writers);
+        writers.awaitProgress();
+        ensemble.awaitServing();
+        TreeImage _ = writers.pauseAndVerify(ensemble);
+        WriterLoad.assertUndisturbed(idle);
     }
 
     /// ZooKeeper's servers keep the usual limits. They need no HTTP server, and the jars of older releases lack it.
@@ -58,9 +73,7 @@ final class MixedFailoverTest extends OnTestbed {
     void clientsSurviveWhenQuorateSucceedsAZooKeeperLeader() throws Exception {
         Ensemble ensemble =
                 ensemble(List.of(QUORATE, QUORATE, APACHE), Map.of()).startLedBy(3);
-        loads.addWriters(ensemble.member(1), ensemble.member(2)).awaitProgress();
-        ensemble.member(3).stop();
-        finish(ensemble);
+        assertSurvive(ensemble, ensemble.member(1), _ -> ensemble.member(3).stop());
     }
 
     /// Server 1 has no weight, so it cannot win the election.
@@ -69,10 +82,8 @@ final class MixedFailoverTest extends OnTestbed {
         Ensemble ensemble = ensemble(
                         List.of(QUORATE, APACHE, APACHE, APACHE), Map.of("group.1", "1:2:3:4", "weight.1", "0"))
                 .start();
-        loads.addWriters(ensemble.member(1)).awaitProgress();
-        ensemble.leader().stop();
+        assertSurvive(ensemble, ensemble.member(1), _ -> ensemble.leader().stop());
         assertThat(ensemble.leader().flavor()).isEqualTo(APACHE);
-        finish(ensemble);
     }
 
     /// ZooKeeper 3.4 lacks the load's `create2`.
@@ -87,18 +98,16 @@ final class MixedFailoverTest extends OnTestbed {
                 ensemble(List.of(zooKeeper, zooKeeper, QUORATE), Map.of()).startLedBy(2);
         Member leader = ensemble.member(2);
         Member follower = ensemble.member(3);
-        loads.addWriters(follower, follower).awaitProgress();
         TcpProxy link = ensemble.proxies().toQuorumPort(follower, leader);
 
-        for (int i = 0; i < 3; i++) {
+        assertSurvive(ensemble, follower, writers -> { for (int i = 0; i < 3; i++) {
             int before = link.acceptedCount();
             link.resetMidMessage();
             Eventually.holds("the follower reconnects", () -> link.acceptedCount() > before);
-            loads.awaitProgress();
-        }
+            writers.awaitProgress();
+        }});
 
         assertThat(leader.mode()).contains(Mode.LEADER);
-        finish(ensemble);
     }
 
     /// The leader closes the link whenever it gets this write.

@@ -80,7 +80,7 @@ is_alive() {
 }
 
 start() {
-  local pid
+  local pid marker=$_ZOO_DAEMON_OUT.starting.$$ deadline=$((SECONDS + 30))
   prepare_directories 1
   printf '%s' "Starting zookeeper ... "
   if [ -f "$ZOOPIDFILE" ] && pid=$(cat "$ZOOPIDFILE") && is_server "$pid"; then
@@ -94,18 +94,25 @@ start() {
     exit 1
   fi
   server_command "$ZOOCFG"
+  # The server deletes this file when it serves, or has no leader to find.
+  : >"$marker"
   # Appending allows rotation with copytruncate. The server must not keep the caller's terminal or pipes open.
-  nohup "${COMMAND[@]}" >>"$_ZOO_DAEMON_OUT" 2>&1 </dev/null &
+  QUORATE_START_MARKER=$marker nohup "${COMMAND[@]}" >>"$_ZOO_DAEMON_OUT" 2>&1 </dev/null &
   pid=$!
   if [ -z "$pid" ]; then
     echo "SERVER DID NOT START"
     exit 1
   fi
   if ! printf '%s' "$pid" >"$ZOOPIDFILE" 2>/dev/null; then
+    rm -f "$marker"
     echo "FAILED TO WRITE PID"
     exit 1
   fi
   sleep 1
+  while [ -e "$marker" ] && is_alive "$pid" && [ "$SECONDS" -lt "$deadline" ]; do
+    sleep 0.1
+  done
+  rm -f "$marker"
   if is_alive "$pid"; then
     echo "STARTED"
   else

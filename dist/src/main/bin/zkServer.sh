@@ -103,6 +103,8 @@ start() {
     echo "SERVER DID NOT START"
     exit 1
   fi
+  # A backup of dataDir by hard links keeps the old file.
+  [ "$ZOOPIDFILE" != "$ZOO_DATADIR/zookeeper_server.pid" ] || rm -f "$ZOOPIDFILE" 2>/dev/null
   if ! printf '%s' "$pid" >"$ZOOPIDFILE" 2>/dev/null; then
     rm -f "$marker"
     echo "FAILED TO WRITE PID"

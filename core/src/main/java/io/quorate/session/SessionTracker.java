@@ -43,7 +43,8 @@ public final class SessionTracker {
         this(tickMillis, (session, expiryMillis) -> {});
     }
 
-    /// @param onTouched called with the expiry time after a touch, unless the touch has led to the same time as the last
+    /// @param onTouched called with the expiry time after a touch, unless the touch has led to the same time as the
+    /// last
     public SessionTracker(int tickMillis, ObjLongConsumer<SessionId> onTouched) {
         this.onTouched = onTouched;
         Invariant.check(tickMillis > 0, "tickTime must be positive: %s ms", tickMillis);

@@ -28,7 +28,8 @@ class ChangedSessionTimeoutTest {
 
     /// Counted from the creation of the session.
     private int millisUntilExpiryOf(TestClient client) {
-        return 2 * PAUSE_MILLIS + ensemble.passUntil(() -> !ensemble.tree(1).sessions().containsKey(client.session));
+        return 2 * PAUSE_MILLIS
+                + ensemble.passUntil(() -> !ensemble.tree(1).sessions().containsKey(client.session));
     }
 
     /// The reply with the shorter timeout may be lost.

@@ -190,7 +190,8 @@ class HoldUnderScriptedLeaderTest {
         leader.lead(zooKeeper.equals("one in between") ? 3 : 2, leader.setData(answered.session, 1));
 
         assertThat(leader.requests()).isEmpty();
-        assertThat(List.of(unanswered, held)).allMatch(client -> client.closedBecause.contains("since it sent a write"));
+        assertThat(List.of(unanswered, held))
+                .allMatch(client -> client.closedBecause.contains("since it sent a write"));
         assertThat(answered.read()).containsExactly("SET_DATA /: OK");
         assertThat(answered.isConnected()).isTrue();
     }

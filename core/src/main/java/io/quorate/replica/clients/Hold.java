@@ -1,11 +1,8 @@
 package io.quorate.replica.clients;
 
-import io.quorate.model.OpCode;
-import java.util.stream.Stream;
-import java.util.function.BooleanSupplier;
 import io.quorate.model.Invariant;
+import io.quorate.model.OpCode;
 import io.quorate.operation.Extensions;
-import io.quorate.protocol.client.Request;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.DisconnectReason;
@@ -29,8 +26,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps a server's clients while it has no leader. Nothing is answered, not even a ping, until the server is

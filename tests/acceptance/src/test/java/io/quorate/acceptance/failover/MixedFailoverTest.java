@@ -5,8 +5,6 @@ import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.quorate.acceptance.load.Writers;
-import java.util.function.Consumer;
 import io.quorate.acceptance.harness.Agreement;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Fault;
@@ -16,6 +14,7 @@ import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.TreeImage;
+import io.quorate.acceptance.load.Writers;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Mode;
 import io.quorate.harness.TcpProxy;
@@ -24,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs.OpCode;
@@ -100,12 +100,14 @@ final class MixedFailoverTest extends OnTestbed {
         Member follower = ensemble.member(3);
         TcpProxy link = ensemble.proxies().toQuorumPort(follower, leader);
 
-        assertSurvive(ensemble, follower, writers -> { for (int i = 0; i < 3; i++) {
-            int before = link.acceptedCount();
-            link.resetMidMessage();
-            Eventually.holds("the follower reconnects", () -> link.acceptedCount() > before);
-            writers.awaitProgress();
-        }});
+        assertSurvive(ensemble, follower, writers -> {
+            for (int i = 0; i < 3; i++) {
+                int before = link.acceptedCount();
+                link.resetMidMessage();
+                Eventually.holds("the follower reconnects", () -> link.acceptedCount() > before);
+                writers.awaitProgress();
+            }
+        });
 
         assertThat(leader.mode()).contains(Mode.LEADER);
     }

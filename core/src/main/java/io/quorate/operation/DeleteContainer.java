@@ -22,7 +22,7 @@ public final class DeleteContainer {
         if (znode.childCount() > 0) {
             return new Txn.Failed(ErrorCode.NOT_EMPTY);
         }
-        return (znode.isContainer() && !hasWrittenData(znode))
+        return (znode.isContainer() && !wasChanged(znode))
                         || context.timeMillis() - znode.storedStat().mtime() > maxAgeMillis(znode, 0)
                 ? new Txn.Delete(OpCode.DELETE_CONTAINER, path)
                 : new Txn.Failed(ErrorCode.BAD_VERSION);
@@ -35,7 +35,7 @@ public final class DeleteContainer {
         if (znode.childCount() > 0) {
             return Long.MAX_VALUE;
         }
-        if (znode.isContainer() && hasWrittenData(znode)) {
+        if (znode.isContainer() && wasChanged(znode)) {
             return Long.MAX_VALUE;
         }
         if (znode.isContainer() && znode.storedStat().cversion() > 0) {
@@ -46,9 +46,10 @@ public final class DeleteContainer {
     }
 
     /// Recipes create the parents of their znodes as containers, and clients cannot tell a container from a persistent
-    /// znode. So data that is written later must not vanish with a lock, as it does in ZooKeeper.
-    private static boolean hasWrittenData(Znode znode) {
+    /// znode. So data or an ACL that is set later must not vanish with a lock, as it does in ZooKeeper.
+    private static boolean wasChanged(Znode znode) {
         byte[] data = znode.data();
-        return znode.storedStat().version() != 0 && data != null && data.length > 0;
+        return znode.storedStat().aversion() != 0
+                || (znode.storedStat().version() != 0 && data != null && data.length > 0);
     }
 }

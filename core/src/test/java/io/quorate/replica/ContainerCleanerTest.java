@@ -3,6 +3,7 @@ package io.quorate.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Acl;
+import io.quorate.model.Identity;
 import io.quorate.model.OpCode;
 import io.quorate.operation.WriteSettings;
 import io.quorate.protocol.client.Request;
@@ -121,6 +122,17 @@ class ContainerCleanerTest {
         client.send(new Request.SetData("/config", new byte[0], -1));
         pass(2 * ONE_SCAN);
         assertThat(exists("/config")).isFalse();
+    }
+
+    @Test
+    void containerStaysOnceItsAclWasChanged() {
+        serve(100_000, 0);
+        createContainer("/lock");
+        createChild("/lock/holder");
+        client.send(new Request.SetAcl("/lock", List.of(new Acl(Acl.READ | Acl.DELETE, Identity.ANYONE)), -1));
+        delete("/lock/holder");
+        pass(3 * ONE_SCAN);
+        assertThat(exists("/lock")).isTrue();
     }
 
     @Test

@@ -9,7 +9,7 @@ import io.quorate.simulation.report.Guarantee;
 import org.jspecify.annotations.Nullable;
 
 /// I-REMOVAL: the leader removes a znode on its own only if it has no children and is due at the txn's time. It
-/// must be an emptied or unused container without written data, or a znode whose TTL has expired.
+/// must be an emptied or unused container that no client has changed, or a znode whose TTL has expired.
 final class RemovalChecker {
     private static final long TTL_BITS = 0xFF_FFFF_FFFFL;
 
@@ -31,8 +31,8 @@ final class RemovalChecker {
             return "has children";
         }
         long ageMillis = nowMillis - entry.stat().mtime();
-        if (entry.isContainer() && entry.hasWrittenData()) {
-            return "has data that a client has written";
+        if (entry.isContainer() && entry.wasChanged()) {
+            return "has data or an ACL that a client has set";
         }
         if (entry.isContainer()) {
             return entry.stat().cversion() > 0 || ageMillis > 0 ? null : "was only just created";

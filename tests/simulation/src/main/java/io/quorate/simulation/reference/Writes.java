@@ -234,7 +234,7 @@ final class Writes {
         if (!znode.children().isEmpty()) {
             return new Txn.Failed(ErrorCode.NOT_EMPTY);
         }
-        boolean removable = (znode.isContainer() && !znode.hasWrittenData())
+        boolean removable = (znode.isContainer() && !znode.wasChanged())
                 || (znode.hasTtl()
                         && timeMillis - znode.stat().mtime() > (znode.stat().ephemeralOwner() & 0xFF_FFFF_FFFFL));
         return removable ? new Txn.Delete(OpCode.DELETE_CONTAINER, path) : new Txn.Failed(ErrorCode.BAD_VERSION);

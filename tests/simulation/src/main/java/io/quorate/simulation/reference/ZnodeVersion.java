@@ -18,9 +18,9 @@ public record ZnodeVersion(
         this(path, data, acl, stat, children, Digests.of(path, data, stat));
     }
 
-    /// Whether it has data that a `setData` has written.
-    public boolean hasWrittenData() {
-        return stat.version() != 0 && data != null && data.length > 0;
+    /// Whether it has data from a `setData`, or an ACL from a `setAcl`.
+    public boolean wasChanged() {
+        return stat.aversion() != 0 || (stat.version() != 0 && data != null && data.length > 0);
     }
 
     public boolean isContainer() {

@@ -111,8 +111,13 @@ groups:
             It does not vote until it has the data of the leader. Keep the other servers running, and read its log.
           runbook: docs/troubleshooting.md#a-disk-is-lost
 
+      # ZooKeeper has this metric too, but no conditions.
       - alert: QuorateFrequentElections
-        expr: max by (job, ensemble) (increase(unavailable_time_count[30m])) > 6
+        expr: |
+          max by (job, ensemble) (
+            increase(unavailable_time_count[30m])
+            and on (job, instance) last_over_time(condition_active{key="not_serving"}[30m])
+          ) > 6
         for: 5m
         labels:
           severity: warning
@@ -349,7 +354,7 @@ groups:
       - alert: QuorateFewDescriptors
         expr: |
           open_file_descriptor_count / max_file_descriptor_count > 0.8
-          and on (job, instance) instance:quorate_up
+          and on (job, instance) condition_active{key="not_serving"}
         for: 10m
         labels:
           severity: warning

@@ -58,6 +58,12 @@ tests:
       - {series: 'unavailable_time_count{job="zk", ensemble="a", instance="a2"}', values: 0+0.5x40}
       - {series: 'unavailable_time_count{job="zk", ensemble="b", instance="b1"}', values: 20x20 21 22 1 2 3x16}
       - {series: 'unavailable_time_count{job="other", instance="1"}', values: 0+0.5x40}
+      - {series: 'unavailable_time_count{job="quorate", ensemble="zookeeper", instance="z1"}', values: 0+0.5x40}
+      - {series: 'up{job="quorate", ensemble="zookeeper", instance="z1"}', values: 1x40}
+      - {series: 'condition_active{job="zk", ensemble="a", instance="a1", key="not_serving"}', values: 0x40}
+      - {series: 'condition_active{job="zk", ensemble="a", instance="a2", key="not_serving"}', values: 0x40}
+      - {series: 'condition_active{job="zk", ensemble="b", instance="b1", key="not_serving"}', values: 0x40}
+      - {series: 'condition_active{job="other", instance="1", key="not_serving"}', values: 0x40}
     alert_rule_test:
       - {eval_time: 10m, alertname: QuorateFrequentElections}
       - eval_time: 40m
@@ -105,8 +111,11 @@ tests:
       - {series: 'up{job="quorate", instance="1"}', values: 1x20}
       - {series: 'open_file_descriptor_count{job="quorate", instance="1"}', values: 790x4 900x15}
       - {series: 'max_file_descriptor_count{job="quorate", instance="1"}', values: 1000x20}
-      - {series: 'open_file_descriptor_count{job="zookeeper", instance="2"}', values: 900x20}
-      - {series: 'max_file_descriptor_count{job="zookeeper", instance="2"}', values: 1000x20}
+      - {series: 'condition_active{job="quorate", instance="1", key="not_serving"}', values: 0x20}
+      # A member that still runs ZooKeeper.
+      - {series: 'up{job="quorate", instance="2"}', values: 1x20}
+      - {series: 'open_file_descriptor_count{job="quorate", instance="2"}', values: 900x20}
+      - {series: 'max_file_descriptor_count{job="quorate", instance="2"}', values: 1000x20}
     alert_rule_test:
       - {eval_time: 14m, alertname: QuorateFewDescriptors}
       - eval_time: 15m

@@ -47,9 +47,14 @@ public record LoadReport(long serverId, List<Member> members, List<ClientLoad> c
         stats.clientRules()
                 .forEach((rule, count) -> rules.merge(withLogins ? rule : withoutLogin(rule), count, Long::sum));
         List<ClientLoad> loads = withLogins ? stats.clientLoads() : Logins.hide(stats.clientLoads());
-        List<Member> members = stats.peers().stream()
-                .map(peer -> new Member(peer.id(), peer.host(), peer.clientAddress(), peer.secureClientAddress()))
-                .toList();
+        // On one host, the reader cannot guess the client ports.
+        boolean sharesHost =
+                stats.peers().stream().map(ServerStats.Peer::host).distinct().count() == 1;
+        List<Member> members = (sharesHost ? stats.reachablePeers() : stats.peers())
+                .stream()
+                        .map(peer ->
+                                new Member(peer.id(), peer.host(), peer.clientAddress(), peer.secureClientAddress()))
+                        .toList();
         return new LoadReport(stats.configured().serverId(), members, top(loads, rules.keySet()), rules);
     }
 

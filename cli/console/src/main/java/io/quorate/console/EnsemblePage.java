@@ -36,13 +36,15 @@ final class EnsemblePage {
     Fields fields(boolean withLogins) throws InterruptedException {
         Status status = stats.status();
         long self = stats.configured().serverId();
-        List<ServerStats.Peer> peers = stats.peers();
+        List<ServerStats.Peer> peers = stats.reachablePeers();
         Map<Port, PeerReplies.Reply> heard = replies.ask(peers.stream()
                 .filter(peer -> peer.id() != self)
                 .flatMap(peer -> Stream.ofNullable(address(peer)))
                 .toList());
         List<Fields> servers = peers.stream()
-                .map(peer -> peer.id() == self ? self(peer, status) : other(peer, heard.get(address(peer)), status))
+                .map(peer -> peer.id() == self
+                        ? self(peer, status)
+                        : other(peer, unlessMisguessed(peer, heard.get(address(peer)), status), status))
                 .toList();
         return new Fields()
                 .with("self", self)
@@ -70,6 +72,16 @@ final class EnsemblePage {
                                 .map(condition -> withLogins ? condition : condition.withoutLogins())
                                 .toList()))
                 .with("servers", servers);
+    }
+
+    /// A server that is in sync is not down. Its client port was only presumed, and is another one.
+    private PeerReplies.@Nullable Reply unlessMisguessed(
+            ServerStats.Peer peer, PeerReplies.@Nullable Reply reply, Status status) {
+        boolean isMisguessed = reply != null
+                && reply.server() == null
+                && !stats.peers().contains(peer)
+                && status.inSync().contains(new ServerId(peer.id()));
+        return isMisguessed ? null : reply;
     }
 
     private static List<?> translatable(List<Condition> conditions) {

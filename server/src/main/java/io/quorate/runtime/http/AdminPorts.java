@@ -33,7 +33,8 @@ public record AdminPorts(ShutdownSequence shutdown) {
     /// `false` leaves out the console. The container image sets it where it opens the port to other machines.
     private static final String CONSOLE_PROPERTY = "io.quorate.console";
 
-    public static void open(
+    /// @return the token that the ports accept
+    public static AdminToken open(
             ServerConfig config,
             LiveServerStats stats,
             SnapshotEndpoints snapshots,
@@ -42,13 +43,13 @@ public record AdminPorts(ShutdownSequence shutdown) {
             Executor whenReady) {
         ServerConfig.Admin admin = config.admin();
         AdminPorts ports = new AdminPorts(shutdown);
+        AdminToken token = AdminToken.open(config, new RealDisk());
         if (!admin.enabled() && admin.metrics().isEmpty()) {
-            return;
+            return token;
         }
         QuantileWindow window = new QuantileWindow(stats);
         // Scrapes may come at any interval, or not at all.
         new BackgroundTimer("quantiles", shutdown).repeat(QuantileWindow.STEP, window::advance);
-        AdminToken token = AdminToken.open(config, new RealDisk());
         HttpAuthorizer authorizer = new HttpAuthorizer(config.auth(), token);
         if (admin.enabled()) {
             boolean hasConsole = !"false".equals(System.getProperty(CONSOLE_PROPERTY));
@@ -92,6 +93,7 @@ public record AdminPorts(ShutdownSequence shutdown) {
                     stats.certificates().watch(Port.METRICS, encryption(metrics.tls())),
                     page);
         }
+        return token;
     }
 
     private static Encryption encryption(ServerConfig.@Nullable AdminTls tls) {

@@ -1,11 +1,13 @@
 package io.quorate.runtime.http;
 
+import io.quorate.runtime.configuration.Credentials;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.lifecycle.ComponentStartException;
 import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.storage.Disk;
 import io.quorate.transport.web.WebRequest;
 import java.io.IOException;
+import java.nio.charset.MalformedInputException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -21,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /// The secret by which an operator proves access to the server's files. Programs send it as a bearer token
 /// (RFC 6750), browsers as a cookie.
-public final class AdminToken {
+public final class AdminToken implements Credentials.Source {
     /// The name of the file in `dataDir`.
     public static final String FILE_NAME = "admin.token";
 
@@ -34,8 +36,8 @@ public final class AdminToken {
     private static final int SECRET_BYTES = 16;
 
     private final Path file;
-    private final @Nullable String secret;
     private final boolean guardsPort;
+    private volatile @Nullable String secret;
 
     /// @param secret null if no token is accepted
     /// @param guardsPort whether all pages need the token, so that everyone who uses the port has it
@@ -85,7 +87,12 @@ public final class AdminToken {
     ///
     /// @throws IOException also if the file is empty
     public static String read(Path file) throws IOException {
-        String secret = Files.readString(file).replace("\uFEFF", "").strip();
+        String secret;
+        try {
+            secret = Files.readString(file).replace("\uFEFF", "").strip();
+        } catch (MalformedInputException e) {
+            throw new IOException("The admin token " + file + " is not UTF-8 text. Save it as UTF-8", e);
+        }
         if (secret.isEmpty()) {
             throw new IOException(
                     file + " is empty: write the admin token into it, or delete it to generate a new token");
@@ -102,6 +109,24 @@ public final class AdminToken {
             disk.replace(file.toAbsolutePath(), temporary, (secret + "\n").getBytes(StandardCharsets.UTF_8));
         } finally {
             Files.deleteIfExists(temporary);
+        }
+    }
+
+    /// A server that has started without a token stays without one.
+    @Override
+    public void reload(Credentials.Report report) {
+        if (secret == null) {
+            return;
+        }
+        try {
+            String current = read(file);
+            if (!current.equals(secret)) {
+                secret = current;
+                report.inEffect("the admin token " + file);
+            }
+        } catch (IOException ignored) {
+            report.notInEffect("The admin token " + file + " is missing, empty or unreadable, so the former token still"
+                    + " applies. Write a new token into it, or restart the server.");
         }
     }
 
@@ -132,9 +157,10 @@ public final class AdminToken {
 
     /// Compares in constant time.
     boolean matches(@Nullable String candidate) {
-        return secret != null
+        String expected = secret;
+        return expected != null
                 && candidate != null
                 && MessageDigest.isEqual(
-                        candidate.strip().getBytes(StandardCharsets.UTF_8), secret.getBytes(StandardCharsets.UTF_8));
+                        candidate.strip().getBytes(StandardCharsets.UTF_8), expected.getBytes(StandardCharsets.UTF_8));
     }
 }

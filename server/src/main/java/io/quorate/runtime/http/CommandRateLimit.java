@@ -20,4 +20,9 @@ final class CommandRateLimit {
         lastNanos = nowNanos;
         return true;
     }
+
+    /// Allows the next call at once.
+    synchronized void release() {
+        used = false;
+    }
 }

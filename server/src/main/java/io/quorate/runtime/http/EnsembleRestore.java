@@ -1,6 +1,7 @@
 package io.quorate.runtime.http;
 
 import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Status;
 import io.quorate.runtime.configuration.ServerConfig;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /// With ZooKeeper, an operator sends the same snapshot to each member. Here a member takes over the leadership and
 /// restores for all, so the later members find that there is nothing left to do.
 record EnsembleRestore(ServerId self, LiveServerStats stats, SnapshotRestorer restorer) {
+    /// A restore never results in the zxid 0.
+    static final Effect.Restored UNCHANGED = new Effect.Restored(new Zxid(0), "");
+
     private static final long RETRY_MILLIS = 50;
 
     private long initLimitNanos() {
@@ -36,22 +40,27 @@ record EnsembleRestore(ServerId self, LiveServerStats stats, SnapshotRestorer re
 
     /// Tries for up to `initLimit`, as other members may be restoring at the same time.
     ///
-    /// @param forced whether to restore even if the ensemble already has this state
-    /// @return as {@link SnapshotRestorer#restore}
-    Effect.@Nullable Restored restore(Tree snapshot, boolean forced)
-            throws CommandRejectedException, InterruptedException {
+    /// @return as {@link SnapshotRestorer#restore}; {@link #UNCHANGED} if there is nothing to do
+    Effect.@Nullable Restored restore(Upload upload) throws CommandRejectedException, InterruptedException {
         long deadlineNanos = System.nanoTime() + initLimitNanos();
         while (true) {
+            Tree before = upload.forced() ? null : stats.tree();
+            if (before != null && upload.marker().isFollowUp(before)) {
+                return UNCHANGED;
+            }
             boolean mayLead = stats.status().config().mayLead(self);
             // Compare as the leader, if possible: a follower may lag behind the writes that the restore is to undo.
             CommandRejectedException obstacle = mayLead ? takeOver() : cannotLead();
             boolean isLastTry = !mayLead || System.nanoTime() - deadlineNanos >= 0;
-            Tree current = forced || (obstacle != null && !isLastTry) ? null : stats.tree();
-            if (current != null && RestoredZnodes.areIn(current, snapshot)) {
-                return new Effect.Restored(current.zxid(), "");
+            Tree current = upload.forced() || (obstacle != null && !isLastTry) ? null : stats.tree();
+            // A leader that runs ZooKeeper or an earlier release leaves no marker.
+            if (current != null
+                    && (upload.isRepeat(current)
+                            || (obstacle != null && RestoredZnodes.areIn(current, upload.snapshot())))) {
+                return UNCHANGED;
             }
-            if (obstacle == null && (forced || current != null)) {
-                Effect.Restored restored = restorer.restore(snapshot);
+            if (obstacle == null && (upload.forced() || current != null)) {
+                Effect.Restored restored = restorer.restore(upload.snapshot());
                 if (restored == null || restored.failure().isEmpty() || isLastTry) {
                     return restored;
                 }

@@ -6,28 +6,29 @@ import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.List;
 
 /// Recognizes the result of a restore.
 final class RestoredZnodes {
-    /// Each server writes this znode itself.
-    private static final String CONFIG = "/zookeeper/config";
+    /// The servers write these znodes themselves.
+    private static final List<String> OWN = List.of("/zookeeper/config", RestoreMarker.PATH);
 
     private RestoredZnodes() {}
 
     /// Whether `current` has the znodes of `snapshot`, and no others. The ephemeral znodes of sessions that have ended
     /// may be missing: a restore ends sessions.
     static boolean areIn(Tree current, Tree snapshot) {
-        int found = current.find(CONFIG) == null ? 0 : 1;
+        long found = OWN.stream().filter(path -> current.find(path) != null).count();
         for (Iterator<ZnodeImage> images = snapshot.znodes(); images.hasNext(); ) {
             String stored = images.next().path();
             String path = stored.isEmpty() ? "/" : stored;
             Znode wanted = snapshot.find(path);
-            if (wanted == null || path.equals(CONFIG)) {
+            if (wanted == null || OWN.contains(path)) {
                 continue;
             }
             Znode present = current.find(path);
             boolean mayBeMissing = wanted.isEphemeral() && !current.sessions().containsKey(wanted.owner());
-            if (present == null ? !mayBeMissing : !areEqual(present, wanted)) {
+            if (present == null ? !mayBeMissing : !areEqual(path, present, wanted)) {
                 return false;
             }
             found += present == null ? 0 : 1;
@@ -36,10 +37,12 @@ final class RestoredZnodes {
         return found == current.znodeCount() - 1;
     }
 
-    private static boolean areEqual(Znode one, Znode other) {
+    private static boolean areEqual(String path, Znode one, Znode other) {
         return Arrays.equals(one.data(), other.data())
                 && one.acl().equals(other.acl())
-                && withoutPzxid(one.storedStat()).equals(withoutPzxid(other.storedStat()));
+                // The marker changes the stat of its parent.
+                && (path.equals("/zookeeper")
+                        || withoutPzxid(one.storedStat()).equals(withoutPzxid(other.storedStat())));
     }
 
     /// The end of a session changes the `pzxid` of the parents of its ephemeral znodes.

@@ -19,9 +19,14 @@ import io.quorate.tree.Tree;
 import io.quorate.tree.TreeBuilder;
 import java.io.IOException;
 import java.io.InputStream;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +41,7 @@ public final class SnapshotEndpoints {
     private static final long RESERVE_BYTES = 64L << 20;
 
     private final ServerConfig config;
+    private final LiveServerStats stats;
     private final Supplier<ServerConfig.SnapshotCommands> allowed;
     private final SnapshotThread snapshots;
     private final SnapshotRestorer restorer;
@@ -48,6 +54,7 @@ public final class SnapshotEndpoints {
     public SnapshotEndpoints(
             ServerConfig config, LiveServerStats stats, SnapshotThread snapshots, SnapshotRestorer restorer) {
         this.config = config;
+        this.stats = stats;
         this.allowed = () -> stats.config().admin().snapshots();
         this.snapshots = snapshots;
         this.restorer = restorer;
@@ -141,11 +148,10 @@ public final class SnapshotEndpoints {
         checkRateLimit(restoreRateLimit, Metric.RESTORE_RATE_LIMITED_COUNT);
         long began = System.nanoTime();
         try {
-            Tree uploaded = read(request.body());
-            checkEpoch(uploaded);
-            checkFreeSpace(uploaded);
-            Effect.Restored restored =
-                    config.membership().standalone() ? restorer.restore(uploaded) : ensemble.restore(uploaded, forced);
+            Upload upload = read(request.body(), forced);
+            checkEpoch(upload.snapshot());
+            checkFreeSpace(upload.snapshot());
+            Effect.Restored restored = restore(upload);
             if (restored == null || !restored.failure().isEmpty()) {
                 throw new CommandRejectedException(
                         500,
@@ -154,12 +160,29 @@ public final class SnapshotEndpoints {
                                 : "The snapshot was not restored: " + restored.failure() + ".");
             }
             measurements.recordDuration(Metric.RESTORE_TIME, System.nanoTime() - began);
+            boolean changed = !restored.equals(EnsembleRestore.UNCHANGED);
+            Zxid zxid = changed ? restored.zxid() : stats.appliedTree().zxid();
             return ProtectedCommand.RESTORE.succeeded(
-                    new Fields().with("last_zxid", restored.zxid().value()), Map.of());
+                    new Fields().with("last_zxid", zxid.value()).with("restored", changed), Map.of());
         } catch (CommandRejectedException e) {
             measurements.count(Metric.RESTORE_ERROR_COUNT);
+            if (e.status() == 409) {
+                // The operator is told how to send the request again.
+                restoreRateLimit.release();
+            }
             throw e;
         }
+    }
+
+    private Effect.@Nullable Restored restore(Upload upload) throws CommandRejectedException, InterruptedException {
+        if (!config.membership().standalone()) {
+            return ensemble.restore(upload);
+        }
+        Tree current = stats.tree();
+        if (current == null) {
+            throw new CommandRejectedException(503, Commands.NOT_SERVING);
+        }
+        return upload.isRepeat(current) ? EnsembleRestore.UNCHANGED : restorer.restore(upload.snapshot());
     }
 
     private void checkEpoch(Tree uploaded) throws CommandRejectedException {
@@ -174,11 +197,19 @@ public final class SnapshotEndpoints {
         }
     }
 
-    private Tree read(InputStream body) throws CommandRejectedException {
+    private Upload read(InputStream body, boolean forced) throws CommandRejectedException {
         TreeBuilder builder = new TreeBuilder(config.znodes().ttlForms());
         try {
-            Zxid zxid = SnapshotFile.read(body, config.storage().maxRecordBytes(), builder);
-            return builder.build(zxid);
+            MessageDigest checksum = MessageDigest.getInstance("SHA-256");
+            Zxid zxid = SnapshotFile.read(
+                    new DigestInputStream(body, checksum), config.storage().maxRecordBytes(), builder);
+            RestoreMarker marker = new RestoreMarker(
+                    HexFormat.of().formatHex(checksum.digest()),
+                    config.membership().self(),
+                    System.currentTimeMillis());
+            return new Upload(marker.addTo(builder.build(zxid)), marker, forced);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
         } catch (IOException | MalformedException e) {
             throw new CommandRejectedException(
                     500,

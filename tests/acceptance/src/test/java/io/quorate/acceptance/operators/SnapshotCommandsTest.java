@@ -155,6 +155,28 @@ final class SnapshotCommandsTest extends OnTestbed {
     }
 
     @Test
+    void aSecondUploadErasesNoWriteUnlessItIsForced() throws Exception {
+        Member server = alone(QUORATE);
+        byte[] snapshot = snapshot(server);
+        assertThat(text(restore(server, snapshot))).contains("\"error\" : null");
+        assertThat(text(restore(server, snapshot))).contains("\"error\" : null");
+        StockClient.createThrough(server, "/since");
+        server.stop();
+        server.configure("admin.rateLimiterIntervalInMS=300000");
+        server.start();
+        server.awaitServing();
+        server.awaitAdminServer();
+
+        HttpResponse<byte[]> again = restore(server, snapshot);
+        assertThat(TreeImage.through(server).znodes()).containsKey("/since");
+        assertThat(again.statusCode()).isEqualTo(409);
+        assertThat(text(again)).contains("?force=true");
+
+        assertThat(text(post(server, "restore?force=true", OPERATOR, snapshot))).contains("\"restored\" : true");
+        assertThat(TreeImage.through(server).znodes()).doesNotContainKey("/since");
+    }
+
+    @Test
     void aClientGoesOnWithItsSessionAndItsEphemeralZnode() throws Exception {
         Member server = alone(QUORATE);
         try (StockClient client = StockClient.connect(server)) {
@@ -299,6 +321,17 @@ final class SnapshotCommandsTest extends OnTestbed {
         assertRestored(ensemble);
 
         StockClient.createThrough(ensemble.leader(), "/lost");
+        List<Integer> statuses = new ArrayList<>();
+        for (Member member : ensemble.members()) {
+            statuses.add(restore(member, snapshot).statusCode());
+            assertThat(TreeImage.through(member).znodes())
+                    .as("the write since the restore")
+                    .containsKey("/lost");
+        }
+        assertThat(statuses)
+                .as("the member that has restored asks for force=true")
+                .containsExactlyInAnyOrder(200, 200, 409);
+
         HttpResponse<byte[]> forced = post(ensemble.leader(), "restore?force=true", OPERATOR, snapshot);
         assertThat(forced.statusCode()).as(text(forced)).isEqualTo(200);
         assertRestored(ensemble);

@@ -111,10 +111,7 @@ final class ElectionCredentialsTest extends OnTestbed {
         stranger.start();
 
         awaitWarning(leader, "The TLS handshake with");
-        Eventually.stays(
-                "the leader keeps its new stores",
-                Duration.ofSeconds(8),
-                () -> NamedPeers.warnings(leader, "Trying the former").isEmpty() && !stranger.is(Mode.FOLLOWER));
+        Eventually.stays("the leader keeps its new stores", Duration.ofSeconds(8), () -> !stranger.is(Mode.FOLLOWER));
     }
 
     @Test
@@ -159,7 +156,7 @@ final class ElectionCredentialsTest extends OnTestbed {
     @ValueSource(strings = {"no longer names", "do not fit the former ones"})
     void afterADoubtfulRenewalAShortPauseCausesNoElection(String warning) throws Exception {
         var authority = new Authority("authority");
-        Ensemble ensemble = withTls(authority, Map.of());
+        Ensemble ensemble = withTls(authority, Map.of("sslQuorumReloadCertFiles", "true"));
         ensemble.start();
         Member follower = ensemble.followers().getFirst();
 
@@ -187,9 +184,10 @@ final class ElectionCredentialsTest extends OnTestbed {
         leader.kill();
         ensemble.awaitServing();
 
-        // The rollout goes on, and the server changes back to its new files.
+        // The rollout goes on.
         ensemble.running().stream().filter(member -> member != staged).forEach(Member::kill);
         NamedPeers.useTls(leader, next.issue("CN=server"), next);
+        String _ = testbed.quorate("reload", "--config", staged.config()).succeeded();
         leader.start();
         ensemble.awaitServing();
     }

@@ -88,8 +88,7 @@ record SecuredConsole(SecuredEnsemble ensemble) {
         Path pictures = Path.of(all, ensemble.protection().name().toLowerCase(Locale.ROOT));
         String directory = Files.createDirectories(pictures).toAbsolutePath().toString();
         String port = Integer.toString(ensemble.first().adminPort());
-        String token = ensemble.protection().hasToken() ? TOKEN : "";
-        Command browser = Programs.scriptInNode("browser", "secured.js", port, token, visitor(), directory);
+        Command browser = Programs.scriptInNode("browser", "secured.js", port, TOKEN, visitor(), directory);
         assertThat(browser.run().succeeded()).isEmpty();
     }
 

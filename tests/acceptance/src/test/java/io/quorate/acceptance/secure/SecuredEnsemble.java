@@ -58,6 +58,7 @@ final class SecuredEnsemble implements AutoCloseable {
         for (Server server : servers) {
             ServerFiles files = files(server);
             files.write(files.directory().resolve("data"), serverLines(server));
+            Files.writeString(files.directory().resolve("data/admin.token"), TOKEN);
             processes.add(
                     script("zkServer.sh", "start-foreground", config(server).toString())
                             .with("JVMFLAGS", "-Djava.security.auth.login.config=" + file("server.jaas"))

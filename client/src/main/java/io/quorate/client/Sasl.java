@@ -9,6 +9,7 @@ import io.quorate.sasl.Service;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Locale;
+import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
 /// SASL authentication, which comes first on each connection.
@@ -18,10 +19,15 @@ import org.jspecify.annotations.Nullable;
 public record Sasl(Login login, @Nullable String principal, String service, boolean canonical) {
     /// Fails without sending anything if there is no Kerberos ticket for this server.
     Proof prepare(FramedConnection connection, ServerAddress server) throws IOException {
-        ClientExchange exchange = new ClientExchange(login, Service.CLIENTS, principal(server, connection.address()));
+        String wanted = principal(server, connection.address());
+        ClientExchange exchange = new ClientExchange(login, Service.CLIENTS, wanted);
         try {
             return new Proof(exchange, exchange.initialToken());
-        } catch (IOException | RuntimeException e) {
+        } catch (SaslException e) {
+            // Only Kerberos has an initial token.
+            exchange.close();
+            throw new SaslException("no Kerberos ticket for " + wanted + ": " + e.getMessage(), e);
+        } catch (RuntimeException e) {
             exchange.close();
             throw e;
         }

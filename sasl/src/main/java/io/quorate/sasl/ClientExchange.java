@@ -40,8 +40,9 @@ public final class ClientExchange implements AutoCloseable {
 
     private static String userOf(Login login) throws SaslException {
         String user = login.option("username");
-        if (user == null) {
-            throw new SaslException("the section " + login.section() + " of the JAAS configuration has no username");
+        if (user == null || login.option("password") == null) {
+            throw new SaslException("the section " + login.section() + " of the JAAS configuration has no "
+                    + (user == null ? "username" : "password"));
         }
         return user;
     }

@@ -18,6 +18,7 @@ import javax.security.auth.kerberos.KerberosPrincipal;
 import javax.security.auth.kerberos.KerberosTicket;
 import javax.security.auth.kerberos.KeyTab;
 import javax.security.sasl.SaslException;
+import org.ietf.jgss.GSSException;
 import org.jspecify.annotations.Nullable;
 
 /// The credentials of this process, from a section of the JAAS configuration
@@ -226,9 +227,16 @@ public final class Login implements AutoCloseable {
         } catch (CompletionException e) {
             // Java's mechanisms throw unchecked exceptions for some malformed tokens.
             throw e.getCause() instanceof SaslException failure
-                    ? failure
+                    ? withKerberosReason(failure)
                     : new SaslException("malformed SASL token", e.getCause());
         }
+    }
+
+    /// Java says only "GSS initiate failed", for an unknown principal as for a wrong clock.
+    private static SaslException withKerberosReason(SaslException failure) {
+        return failure.getCause() instanceof GSSException reason
+                ? new SaslException(failure.getMessage() + ": " + reason.getMessage(), reason)
+                : failure;
     }
 
     @SuppressWarnings("removal") // only on a Java without Subject.callAs

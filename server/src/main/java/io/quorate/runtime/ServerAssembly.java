@@ -17,6 +17,7 @@ import io.quorate.runtime.configuration.ConfigReload;
 import io.quorate.runtime.configuration.Credentials;
 import io.quorate.runtime.configuration.JaasCredential;
 import io.quorate.runtime.configuration.ReloadRequests;
+import io.quorate.runtime.configuration.SecretCredential;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.DiskCare;
 import io.quorate.runtime.disk.LogParking;
@@ -162,7 +163,7 @@ record ServerAssembly(
         stats.attach(loop);
         if (peers != null) {
             stats.attach(peers.quorum());
-            peers.logins().forEach(login -> credentials.add(new JaasCredential(login)));
+            addPeerCredentials(peers, credentials);
             new BackgroundTimer("election-watch", shutdown)
                     .repeat(ElectionWatch.INTERVAL, peers.newWatch(stats.diskCondition(), directory));
             stats.certificates().watch(CertificatesInUse.Port.QUORUM, peers.encryption());
@@ -211,6 +212,16 @@ record ServerAssembly(
             shutdown.add(rejoinWait(stats, peers)::await);
         }
         return stats;
+    }
+
+    private void addPeerCredentials(Peers peers, Credentials credentials) {
+        ServerConfig.PeerSasl sasl = config.peerSasl();
+        Path secret = sasl == null ? null : sasl.secretFile();
+        if (secret == null) {
+            peers.logins().forEach(login -> credentials.add(new JaasCredential(login)));
+        } else {
+            credentials.add(new SecretCredential(secret));
+        }
     }
 
     /// Only the replica's thread may queue work for the storage thread.

@@ -60,8 +60,15 @@ public record PeerFailure(Cause cause, String detail) {
         String own = failure.getMessage() == null ? "the peer closed the connection" : failure.getMessage();
         String nested = failure.getCause() == null ? null : failure.getCause().getMessage();
         return NATIVE_CALL
-                .matcher(nested == null || own.contains(nested) ? own : own + ": " + nested)
+                .matcher(explained(nested == null || own.contains(nested) ? own : own + ": " + nested))
                 .replaceFirst("");
+    }
+
+    /// A Java client withholds a certificate whose authority the server has not named, so "empty" can mislead.
+    public static String explained(String handshakeFailure) {
+        return handshakeFailure.contains("Empty client certificate chain")
+                ? handshakeFailure + ": it has no certificate, or none from an authority in this server's trust store"
+                : handshakeFailure;
     }
 
     /// @param peer a server and its port, or an address

@@ -44,7 +44,7 @@ final class LockConnection {
             if (e.is(Failure.CONNECTION_LOSS)) {
                 err.println("No server answers: " + e.detail());
             } else if (e.is(Failure.AUTH_FAILED) && settings.sasl() != null) {
-                err.println("The server rejects the SASL login. Check the section Client of the JAAS configuration.");
+                err.println("The SASL login fails: " + e.detail() + ". Check the JAAS configuration.");
             } else {
                 throw e;
             }

@@ -20,6 +20,7 @@ import io.quorate.replica.ConnectionId;
 import io.quorate.replica.DisconnectReason;
 import io.quorate.replica.Event;
 import io.quorate.replica.fairness.ClientNames;
+import io.quorate.transport.PeerFailure;
 import io.quorate.transport.EventLoops;
 import io.quorate.transport.clients.statistics.CloseReason;
 import io.quorate.transport.clients.statistics.ConnectionTraffic;
@@ -185,7 +186,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
                     CloseReason.BAD_TLS,
                     handshake.cause() instanceof NotSslRecordException
                             ? "the client does not use TLS. Enable TLS in the client, or connect it to clientPort"
-                            : String.valueOf(handshake.cause()));
+                            : PeerFailure.explained(String.valueOf(handshake.cause())));
         }
     }
 

@@ -68,6 +68,22 @@ final class KerberosTest extends OnTestbed {
 
     @Test
     @Tag("long")
+    void aFailedLoginNamesThePrincipalAndTheReplyOfTheKdc() {
+        Member server = start(List.of(QUORATE), Map.of()).member(1);
+        String options = kdc.option() + " -Dzookeeper.sasl.client.username=unknown";
+
+        String said = testbed.script("quorate", "shell", "--server", "localhost:" + server.clientPort(), "ls", "/")
+                .with(
+                        "CLIENT_JVMFLAGS",
+                        options + " -Dzookeeper.sasl.clientconfig=Alice -Djava.security.auth.login.config=" + jaas)
+                .run()
+                .err();
+
+        assertThat(said).contains("no Kerberos ticket for unknown/localhost", "not found in Kerberos database");
+    }
+
+    @Test
+    @Tag("long")
     void bothServersWriteTheSameAuditLog() throws IOException {
         var audits = new ArrayList<List<String>>();
         for (Flavor flavor : List.of(QUORATE, APACHE)) {

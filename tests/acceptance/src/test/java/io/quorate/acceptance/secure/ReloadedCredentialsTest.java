@@ -95,6 +95,20 @@ final class ReloadedCredentialsTest extends OnTestbed {
 
     @Test
     @Tag("long")
+    void aHalfWrittenSecretOfTheServersFailsTheReload() throws IOException {
+        Path secret = Files.writeString(testbed.directory().resolve("secret"), "the first secret of all servers");
+        Member leader = testbed.ensemble(2, QUORATE, Map.of("quorum.auth.secretPath", secret.toString()))
+                .start()
+                .leader();
+
+        Files.writeString(secret, "the");
+        assertThat(failedReload(leader)).contains("The former secret still applies");
+        Files.writeString(secret, "the second secret of all servers");
+        assertThat(reload(leader).succeeded()).contains("In effect: the servers' secret");
+    }
+
+    @Test
+    @Tag("long")
     void anotherAuthorityWaitsForAReloadAndTheFormerOneThenStaysOut() throws Exception {
         var former = new Authority("former");
         var next = new Authority("next");

@@ -22,7 +22,7 @@ public final class ServerExchange implements AutoCloseable {
     public ServerExchange(Login login, Service service, Map<String, String> extraPasswords, Naming naming)
             throws SaslException {
         this.login = login;
-        var callbacks = new SaslCallbacks(user -> passwordOf(user, extraPasswords), naming);
+        var callbacks = new SaslCallbacks(user -> passwordOf(user, extraPasswords, service), naming);
         String principal = login.principal();
         if (principal == null) {
             server = Mechanism.DIGEST_MD5.requireEnabled(Sasl.createSaslServer(
@@ -57,9 +57,11 @@ public final class ServerExchange implements AutoCloseable {
         }
     }
 
-    private @Nullable String passwordOf(String user, Map<String, String> extraPasswords) {
+    private @Nullable String passwordOf(String user, Map<String, String> extraPasswords, Service service) {
         String password = extraPasswords.getOrDefault(user, login.passwordOf(user));
-        passwordProblem = password == null ? "unknown user " + user : "wrong password for the user " + user;
+        // The failures of peers appear in conditions, which need no login.
+        String name = service.equals(Service.PEERS) ? "" : " " + user;
+        passwordProblem = (password == null ? "unknown user" : "wrong password for the user") + name;
         return password;
     }
 

@@ -132,8 +132,8 @@ public final class ConfigFileWatcher {
         return reload == null ? parse(start) : reload.entries();
     }
 
-    private static SortedMap<String, String> parse(String text) throws InvalidConfigException {
-        return ConfigText.parse(text).resolveDataDirs().entries();
+    private SortedMap<String, String> parse(String text) throws InvalidConfigException {
+        return ConfigText.parse(text).resolveDataDirs(file).entries();
     }
 
     private void logInvalid(InvalidConfigException e) {

@@ -100,7 +100,7 @@ final class PeerFailureCausesTest extends OnTestbed {
         }
 
         assertNamed(peers, member, "The SASL login with the quorum port of server 2 fails");
-        assertThat(NamedPeers.warnings(leader, "Mismatched response"))
+        assertThat(NamedPeers.warnings(leader, "wrong password"))
                 .as("one warning for each port")
                 .hasSizeBetween(1, 2);
     }
@@ -114,12 +114,12 @@ final class PeerFailureCausesTest extends OnTestbed {
         peers.ensemble().members().forEach(Member::start);
 
         assertNamed(peers, member, "The SASL login with server 1 fails");
-        assertThat(NamedPeers.warnings(rejecting, "Mismatched response"))
+        assertThat(NamedPeers.warnings(rejecting, "wrong password"))
                 .as("one warning for each port")
                 .hasSizeBetween(1, 2);
         Eventually.passes(
                 "the rejecting server names the cause too",
-                () -> assertThat(rejecting.ask(ConditionJson.WORD)).contains("not_serving", "Mismatched response"));
+                () -> assertThat(rejecting.ask(ConditionJson.WORD)).contains("not_serving", "wrong password"));
     }
 
     @ParameterizedTest

@@ -66,7 +66,7 @@ final class PeersTest extends OnTestbed {
         // The text is the JDK's.
         Eventually.holds(
                 "the leader rejects the password",
-                () -> ensemble.leader().logLines().stream().anyMatch(line -> line.contains("Mismatched response")));
+                () -> ensemble.leader().logLines().stream().anyMatch(line -> line.contains("wrong password")));
         assertThat(ensemble.member(1).mode()).isEmpty();
     }
 

@@ -84,7 +84,7 @@ final class ReloadedCredentialsTest extends OnTestbed {
         }
 
         stranger.start();
-        awaitWarning(leader, "wrong password for the user peer");
+        awaitWarning(leader, "wrong password");
         assertThat(stranger.is(Mode.FOLLOWER)).isFalse();
 
         stranger.kill();

@@ -20,10 +20,11 @@ const parse = (text) => JSON.parse(text.replace(LONG_NUMBERS, (found) => (found[
 /// A server that hangs must not keep a page waiting. Changes and downloads may take as long as they need.
 const PATIENCE_MILLIS = 10_000;
 
-function send(url, options, encode = (text) => text) {
+function send(url, options) {
   const headers = { ...options.headers };
   if (credentials) {
-    headers.authorization = `digest ${encode(credentials)}`;
+    // Headers cannot contain all characters that a password can.
+    headers.authorization ??= `digest ${encodeURIComponent(credentials)}`;
   }
   const signal = options.method || options.isDownload ? undefined : AbortSignal.timeout(PATIENCE_MILLIS);
   return fetch(url, { signal, ...options, headers });
@@ -52,9 +53,8 @@ const ask = async (url, options = {}) => read(await send(url, options));
 
 const query = (parameters) => new URLSearchParams(parameters).toString();
 
-// Headers cannot contain all characters that a password can.
 const own = async (name, parameters, options) =>
-  read(await send(`api/${name}?${query(parameters)}`, options, encodeURIComponent), JSON.parse);
+  read(await send(`api/${name}?${query(parameters)}`, options), JSON.parse);
 
 /// Requests that only the console uses.
 export const get = (name, parameters = {}) => own(name, parameters, {});
@@ -74,9 +74,9 @@ export const request = (method, name, parameters = {}, body = '') =>
 export const command = (name) => ask(`../commands/${name}`);
 export const metrics = () => ask('../metrics');
 
-/// The state of the server as a file. Without credentials, the client's IP address authenticates.
+/// The state of the server as a file.
 export async function snapshot() {
-  const response = await send('../commands/snapshot', { isDownload: true, headers: { authorization: 'ip' } });
+  const response = await send('../commands/snapshot', { isDownload: true });
   if (!response.ok) {
     await read(response);
   }

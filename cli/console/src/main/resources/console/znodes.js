@@ -138,7 +138,7 @@ const shown = (znode) => html`
 const missing = () => {
   const { path, last } = open;
   return html`
-    <p class="denied" role="alert">${tell(last ? '{path} was deleted by somebody else.' : '{path} does not exist.', { path })}</p>
+    <p class="denied" role="alert">${tell(last ? '{path} has been deleted.' : '{path} does not exist.', { path })}</p>
     ${drafts.has(path) ? html`
       <p>${t('Your text is not saved:')}</p><textarea readonly rows="8" aria-label=${t('data')} .value=${toField(drafts.get(path).text)}></textarea>` : ''}
     ${isBelowEphemeral(path) ? html`<p class="hint">${t('An ephemeral znode cannot have children.')}</p>` : ''}

@@ -117,9 +117,9 @@ async function visitClients(page, picture) {
 
 /// The client is connected to another server than the console's.
 async function followClient(page, picture) {
-  await page.locator('.load tr', { hasText: 'digest:bob' }).getByTitle('Show the sessions').click();
+  await page.locator('.load tr', { hasText: 'digest:(hidden)' }).getByTitle('Show the sessions').click();
   const rows = page.locator('.sessions tbody tr');
-  await rows.getByText('digest:bob', { exact: true }).waitFor();
+  await rows.getByText('digest:(hidden)', { exact: true }).waitFor();
   assert.deepEqual(await rows.locator('[data-title=server]').allInnerTexts(), ['2']);
   assert.equal(await rows.getByRole('button').count(), 0);
   await picture('sessions-of-client');
@@ -160,16 +160,14 @@ async function sign(page) {
   }
   await panel.locator('summary').press('Enter');
   await panel.getByLabel('user').fill('alice');
-  await panel.getByLabel('password').fill('wander');
-  // The page refreshes while the server checks the password. The form keeps the user.
-  await page.route('**/api/visitor*', async (route) => {
-    await page.evaluate(async () => (await import('./main.js')).draw());
-    await route.continue();
-  }, { times: 1 });
+  // As on the client port, every password is accepted. A header cannot contain this one as it is.
+  await panel.getByLabel('password').fill(' 密码 ');
   await page.keyboard.press('Enter');
-  await page.getByText('Wrong password for alice.').waitFor();
-  assert.equal(await panel.getByLabel('user').inputValue(), 'alice');
-  assert.equal(await panel.getByLabel('password').inputValue(), 'wander');
+  await page.getByText('no znode names this user with this password').waitFor();
+  assert.match(await page.evaluate(async () => (await import('./api.js')).metrics()), /znode_count/);
+  await panel.getByRole('button', { name: 'Sign out' }).click();
+  await panel.locator('summary').press('Enter');
+  await panel.getByLabel('user').fill('alice');
   await panel.getByLabel('password').fill('wonder');
   await page.keyboard.press('Enter');
   await page.getByText('Signed in as alice').waitFor();

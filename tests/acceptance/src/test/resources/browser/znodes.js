@@ -5,6 +5,7 @@
 const assert = require('node:assert/strict');
 const fs = require('node:fs/promises');
 const zlib = require('node:zlib');
+const { visitMeanwhile } = require('./meanwhile.js');
 
 async function visitZnodes(page, url, picture) {
   const see = (text) => page.getByText(text, { exact: true }).first().waitFor();
@@ -143,7 +144,7 @@ async function visitZnodes(page, url, picture) {
 
   // Bidirectional control characters in a path, an id or data cannot reverse the page's text, and editing keeps them.
   const odd = '/app/a\u202eb';
-  const acl = ['world:anyone:cdrwa', 'digest:x\u202e\ny:z:r'];
+  const acl = ['world:anyone:cdrwa', `digest:x\u202e\ny:${'A'.repeat(27)}=:r`];
   await somebodyElse('POST', odd, 'c\u202ed <U+202E>');
   await send('PUT', 'acl', { path: odd }, Buffer.from(JSON.stringify(acl)));
   await page.goto(`${url}/console/#/Znodes?${new URLSearchParams({ path: odd })}`);
@@ -185,7 +186,7 @@ async function visitZnodes(page, url, picture) {
   await open('/app/imported/a b/"c"');
   await shows('<b>text</b>');
   await somebodyElse('DELETE', '/app/imported/a b/"c"');
-  await see('/app/imported/a b/"c" was deleted by somebody else.');
+  await see('/app/imported/a b/"c" has been deleted.');
 
   // A znode with a restrictive ACL, and its history, need a sign-in.
   await open('/app/secret');
@@ -198,7 +199,7 @@ async function visitZnodes(page, url, picture) {
   await shows('for alice');
   assert.equal((await send('GET', 'history', { path: '/app/secret' })).status, 403);
 
-  // The history of a deleted znode hides the values that only alice could read.
+  // The history of a deleted znode hides all values if only alice could read it at last.
   const path = '/app/private';
   const alice = { authorization: 'digest alice%3Awonder' };
   const { id } = await send('POST', 'digest', {}, 'alice:wonder');
@@ -207,8 +208,10 @@ async function visitZnodes(page, url, picture) {
   await send('PUT', 'znode', { path }, 'hidden', alice);
   await somebodyElse('DELETE', path);
   const values = async (headers) => (await send('GET', 'history', { path }, undefined, headers)).changes.map((change) => change.text);
-  assert.deepEqual(await values({}), ['for everybody']);
+  assert.deepEqual(await values({}), []);
   assert.deepEqual(await values(alice), [undefined, 'hidden', 'for everybody', 'for everybody']);
+
+  await visitMeanwhile(page, { see, button, dialog, data, open, send, somebodyElse, shows }, picture);
 }
 
 module.exports = { visitZnodes };

@@ -40,7 +40,6 @@ export const CHINESE = {
     '本服务器不接受仅凭密码的认证。请以超级用户登录，或使用 quorate shell。',
   'The server has no SASL user with this password.': '服务器上没有使用此密码的 SASL 用户。',
   'This server opens no sessions at present. Try again.': '本服务器目前无法建立会话。请重试。',
-  'This server does not accept users with passwords.': '本服务器不接受用户名和密码。',
 
   // Durations.
   '{count} d': '{count} 天',

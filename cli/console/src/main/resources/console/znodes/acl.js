@@ -6,7 +6,7 @@ import { request, signedInAs } from '../api.js';
 import { fromField, toLine } from '../escapes.js';
 import { t } from '../words.js';
 import { ask } from './dialog.js';
-import { act, omissions, tell } from './failures.js';
+import { actOnce, isSaving, omissions, tell } from './failures.js';
 import { aclDrafts, draw, load, say } from './state.js';
 
 const PERMISSIONS = { r: 'read', w: 'write', c: 'create', d: 'delete', a: 'admin' };
@@ -21,8 +21,8 @@ function parse(line) {
 const rowsOf = (znode) => aclDrafts.get(znode.path)?.rows ?? znode.acl.map(parse);
 
 function write(znode, rows) {
-  const { aversion } = aclDrafts.get(znode.path) ?? znode.stat;
-  aclDrafts.set(znode.path, { below: false, ...aclDrafts.get(znode.path), aversion, rows });
+  const { aversion, czxid } = aclDrafts.get(znode.path) ?? znode.stat;
+  aclDrafts.set(znode.path, { below: false, ...aclDrafts.get(znode.path), aversion, czxid, rows });
   draw();
 }
 
@@ -56,14 +56,14 @@ function discard(znode) {
   say('');
 }
 
-const save = (znode) => act(znode.path, async () => {
+const save = (znode) => actOnce(znode.path, async () => {
   const { path } = znode;
-  const { rows, aversion, below } = aclDrafts.get(path);
+  const { rows, aversion, czxid, below } = aclDrafts.get(path);
   if (!rows.length) {
     throw new Error(t('An ACL needs at least one entry.'));
   }
   const entries = JSON.stringify(rows.map(({ scheme, id, letters }) => `${scheme}:${id}:${letters}`));
-  const put = (sure) => request('PUT', 'acl', { path, version: aversion, below, sure, partial: true }, entries);
+  const put = (sure) => request('PUT', 'acl', { path, version: aversion, seen: czxid, below, sure, partial: true }, entries);
   let done;
   try {
     done = await put(false);
@@ -114,11 +114,11 @@ export function view(znode) {
     return html`<p class="hint">${t('This ACL is only shown to users whom it allows to read the znode.')}</p>`;
   }
   return html`
-    ${draft && draft.aversion !== znode.stat.aversion ? html`
+    ${draft && (draft.aversion !== znode.stat.aversion || draft.czxid !== znode.stat.czxid) && !isSaving(znode.path) ? html`
       <p class="conflict" role="alert">${t('Somebody else has changed this ACL since you began:')}
         <code>${znode.acl.join(', ')}</code>
         <button type="button" @click=${() => {
-          aclDrafts.set(znode.path, { ...draft, aversion: znode.stat.aversion });
+          aclDrafts.set(znode.path, { ...draft, aversion: znode.stat.aversion, czxid: znode.stat.czxid });
           draw();
         }}>${t('Keep my entries')}</button></p>` : ''}
     <table class="acl-rows"><tbody>${rowsOf(znode).map((one, i) => row(znode, one, i))}</tbody></table>

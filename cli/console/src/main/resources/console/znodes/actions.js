@@ -65,8 +65,7 @@ async function transfer(znode, verb, title, action, done) {
     title: tell(title, znode),
     content: () => html`
       <label>${t('new path')}<input name="to" required autofocus spellcheck="false" autocomplete="off" .defaultValue=${toLine(znode.path)}></label>
-      <p class="hint">${znode.stat.children ? t('All znodes below it go with it.') : ''}
-        ${t('The new znodes are persistent, also for containers and those with a TTL.')}</p>`,
+      <p class="hint">${znode.stat.children ? t('All znodes below it go with it.') : ''}</p>`,
     action,
   }, (form) => request('POST', verb, { path: znode.path, to: fromField(form.get('to')), partial: true }));
   if (made) {
@@ -77,7 +76,7 @@ async function transfer(znode, verb, title, action, done) {
       drafts.set(made.path, { ...draft, mzxid, version });
     }
     await relist(parent(znode.path), parent(made.path));
-    say(tell(done, made) + omissions([made]), made.path, made.omitted > 0);
+    say(tell(done, made) + omissions([made]), made.path, Boolean(omissions([made])));
     select(made.path);
   }
 }
@@ -96,45 +95,60 @@ async function countBelow(path) {
       throw e;
     }
     // Deleting needs a permission on the parent only. The server refuses if there are children.
-    return { count: 0, hidden: true };
+    return { count: 0, hidden: true, zxid: e.values.zxid };
   }
 }
 
-/// Asks with the number of znodes as it is now.
-async function removeAll(paths, title, version) {
-  const counts = await Promise.all(paths.map(countBelow));
-  const below = counts.reduce((sum, { count }) => sum + count, 0);
-  const count = below + paths.length;
+/// Asks with the number of znodes as it is now. The server deletes none that were created later.
+///
+/// @param stat of a single znode, as the page shows it
+async function removeAll(paths, title, stat) {
+  let counts = await Promise.all(paths.map(countBelow));
   const replies = [];
+  const below = () => counts.reduce((sum, one, i) => sum + (replies[i] ? 0 : one.count), 0);
+  const total = () => below() + paths.length - replies.length;
+  const removeOne = (path, { count: children, zxid }) => (children
+    ? request('DELETE', 'subtree', { path, seen: zxid, partial: true })
+    : request('DELETE', 'znode', { path, version: stat?.version ?? -1, seen: stat?.czxid ?? zxid }));
   const done = await ask({
     title,
     content: () => html`
-      ${paths.length > 1 ? html`<ul class="paths">${paths.map((path) => html`<li><code>${path}</code></li>`)}</ul>` : ''}
-      <p>${below ? tell('Znodes below: {below}. They are deleted, too.', { below: below.toLocaleString() })
+      ${paths.length > 1 ? html`<ul class="paths">${paths.slice(replies.length).map((path) => html`<li><code>${path}</code></li>`)}</ul>` : ''}
+      <p>${below() ? tell('Znodes below: {below}. They are deleted, too.', { below: below().toLocaleString() })
         : counts.some(({ hidden }) => hidden) ? t('You may not see whether it has children. If it has, nothing is deleted.')
           : t('There are no znodes below.')}</p>
-      ${count > AT_ONCE ? html`<p class="hint">${t('That many are deleted in several steps. If one fails, the earlier ones stay deleted.')}</p>` : ''}`,
-    action: count > 1 ? tell('Delete {count} znodes', { count: count.toLocaleString() }) : t('Delete'),
+      ${total() > AT_ONCE ? html`<p class="hint">${t('That many are deleted in several steps. If one fails, the earlier ones stay deleted.')}</p>` : ''}`,
+    action: () => (total() > 1 ? tell('Delete {count} znodes', { count: total().toLocaleString() }) : t('Delete')),
     danger: true,
   }, async () => {
-    for (const [i, path] of paths.entries()) {
-      replies[i] = await (counts[i].count ? request('DELETE', 'subtree', { path, partial: true }) : request('DELETE', 'znode', { path, version }));
+    // A second attempt goes on behind the paths that are done.
+    for (let i = replies.length; i < paths.length; i++) {
+      try {
+        replies[i] = await removeOne(paths[i], counts[i]);
+      } catch (e) {
+        if (['ADDED', 'NOT_EMPTY', 'PARTLY'].includes(e.failure)) {
+          counts = counts.with(i, await countBelow(paths[i]));
+        }
+        throw e;
+      }
       if (!replies[i].omitted) {
-        forget(path);
+        forget(paths[i]);
       }
     }
     return true;
   });
+  const deleted = replies.reduce((sum, reply) => sum + reply.count, 0);
+  const outcome = tell('Znodes deleted: {count}.', { count: deleted.toLocaleString() });
   await relist(...new Set(paths.map(parent)));
-  if (omissions(replies)) {
+  if (omissions(replies) || (deleted && !done)) {
     await relist(...paths);
-    throw new Error(tell('Znodes deleted: {count}.', { count: replies.reduce((sum, reply) => sum + reply.count, 0) }) + omissions(replies));
+    throw new Error(outcome + omissions(replies));
   }
-  return done && (count > 1 ? tell('Znodes deleted: {count}.', { count: count.toLocaleString() }) : tell('{path} is deleted.', { path: paths[0] }));
+  return done && (deleted > 1 ? outcome : tell('{path} is deleted.', { path: paths[0] }));
 }
 
 export const remove = (znode) => act(znode.path, async () => {
-  const done = await removeAll([znode.path], tell('Delete {path}?', znode), znode.stat?.version ?? -1);
+  const done = await removeAll([znode.path], tell('Delete {path}?', znode), znode.stat);
   if (done) {
     say(done, parent(znode.path));
     select(parent(znode.path));
@@ -145,7 +159,7 @@ export const remove = (znode) => act(znode.path, async () => {
 const marked = () => [...marks.paths].sort().filter((path, _, all) => !all.some((top) => path.startsWith(child(top, ''))));
 
 export const removeMarked = () => act(open.path, async () => {
-  const done = await removeAll(marked(), tell('Delete {count} selected znodes?', { count: marked().length }), -1);
+  const done = await removeAll(marked(), tell('Delete {count} selected znodes?', { count: marked().length }));
   if (done) {
     marks.paths = null;
     await load();
@@ -153,13 +167,31 @@ export const removeMarked = () => act(open.path, async () => {
   return done;
 });
 
+/// The znodes from `top` down to the selected ones, without data. An import would create them open to everybody.
+async function parentsOf(paths, top) {
+  const above = new Set();
+  for (let path of paths) {
+    while (path !== top) {
+      path = parent(path);
+      above.add(path);
+    }
+  }
+  above.delete('/');
+  return Promise.all([...above].sort().map(async (path) => {
+    // A hidden entry cannot be copied, and fewer entries allow no more.
+    const acl = (await get('znode', { path })).acl?.filter((entry) => !/^digest:.*:x:\w*$/s.test(entry));
+    return { path, acl: acl?.length ? acl : ['world:anyone:'], ifMissing: true };
+  }));
+}
+
 async function save(paths, top) {
   const files = [];
   for (const path of paths) {
     files.push(await getLarge('export', { path, partial: true }));
   }
   const znodes = files.flatMap((file) => file.znodes);
-  download(`${nameOf(top) === '/' ? 'znodes' : nameOf(top)}.json`, [JSON.stringify({ path: top, znodes }, null, 2)], 'application/json');
+  const all = [...await parentsOf(paths, top), ...znodes];
+  download(`${nameOf(top) === '/' ? 'znodes' : nameOf(top)}.json`, [JSON.stringify({ path: top, znodes: all }, null, 2)], 'application/json');
   const done = tell('Znodes exported: {count}. Ephemerals are left out.', { count: znodes.length });
   if (omissions(files)) {
     throw new Error(done + omissions(files));
@@ -197,7 +229,7 @@ export async function importFile(event, znode) {
     }, (form) => request('POST', 'import', { path: fromField(form.get('to')), overwrite: form.get('overwrite') ?? false }, file));
     if (made) {
       await relist(...branches.keys());
-      say(tell('Znodes imported: {count}.', made), made.path);
+      say(tell('Znodes imported: {count}.', made) + omissions([made]), made.path, Boolean(omissions([made])));
       select(made.path);
       await load();
     }

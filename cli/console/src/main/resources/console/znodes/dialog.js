@@ -9,7 +9,9 @@ let shown = null;
 
 /// Shows a form. `submit` gets its values; if it throws, the form stays open and shows the reason.
 ///
-/// @param form title, content (a function), action (the text of the button), danger
+/// The server cannot take a request back, so the form cannot be closed while `submit` runs.
+///
+/// @param form title, content (a function), action (the text of the button, or a function), danger
 /// @returns what `submit` returns; undefined if the visitor cancels
 export function ask(form, submit = async () => true) {
   return new Promise((resolve) => {
@@ -36,9 +38,22 @@ function close(value) {
   (before?.isConnected ? before : document.querySelector('.tree [tabindex="0"]'))?.focus();
 }
 
+function cancel(event) {
+  event.preventDefault();
+  if (!shown.busy) {
+    close();
+  }
+}
+
+// Browsers close a dialog at the second Escape, whatever the page says.
+const reopen = ({ target }) => shown?.busy && target.isConnected && !target.open && target.showModal();
+
 async function send(event) {
   event.preventDefault();
   const asked = shown;
+  if (asked.busy) {
+    return;
+  }
   Object.assign(asked, { busy: true, failure: '' });
   draw();
   try {
@@ -53,14 +68,15 @@ async function send(event) {
 }
 
 export const dialog = () => (shown ? html`
-  <dialog class="question" aria-labelledby="question" @cancel=${(event) => { event.preventDefault(); close(); }}>
+  <dialog class="question" aria-labelledby="question" @cancel=${cancel} @close=${reopen}>
     <form @submit=${send}>
       <h2 id="question">${shown.title}</h2>
       ${shown.content()}
       ${shown.failure ? html`<p class="wrong" role="alert">${shown.failure}</p>` : ''}
+      ${shown.busy ? html`<p class="hint" role="status">${t('The server is working on it. This cannot be cancelled.')}</p>` : ''}
       <p class="tools">
-        <button class=${shown.danger ? 'danger' : 'main'} ?disabled=${shown.busy}>${shown.action}</button>
-        <button type="button" ?autofocus=${shown.danger} @click=${() => close()}>${t('Cancel')}</button>
+        <button class=${shown.danger ? 'danger' : 'main'} ?disabled=${shown.busy}>${typeof shown.action === 'function' ? shown.action() : shown.action}</button>
+        <button type="button" ?autofocus=${shown.danger} ?disabled=${shown.busy} @click=${cancel}>${t('Cancel')}</button>
       </p>
     </form>
   </dialog>` : '');

@@ -8,7 +8,7 @@ import { t } from '../words.js';
 import { bytesOf, download, dump, size } from './content.js';
 import { ask } from './dialog.js';
 import { differences } from './diff.js';
-import { act, tell } from './failures.js';
+import { act, actOnce, isSaving, tell } from './failures.js';
 import { complaint, isOnOneLine, looksLikeJson, onOneLine, pretty } from './json.js';
 import { draw, drafts, load, nameOf, note, say } from './state.js';
 
@@ -46,7 +46,7 @@ const stored = (znode) => (form(znode) === 'JSON' ? formatted.get(znode.content)
 
 const conflicts = (znode) => {
   const draft = drafts.get(znode.path);
-  return Boolean(draft) && draft.mzxid !== znode.stat.mzxid;
+  return Boolean(draft) && draft.mzxid !== znode.stat.mzxid && !isSaving(znode.path);
 };
 
 /// Whether JSON is saved on one line, as it was.
@@ -82,7 +82,7 @@ function turn(znode, other) {
   draw();
 }
 
-export const save = (znode) => act(znode.path, async () => {
+export const save = (znode) => actOnce(znode.path, async () => {
   const draft = drafts.get(znode.path);
   if (!draft) {
     return t('Nothing has changed.');
@@ -102,7 +102,7 @@ export const save = (znode) => act(znode.path, async () => {
   }
   try {
     const bytes = await bytesOf(text, znode.content);
-    const { mzxid, version } = await request('PUT', 'znode', { path: znode.path, version: draft.version }, bytes);
+    const { mzxid, version } = await request('PUT', 'znode', { path: znode.path, version: draft.version, seen: draft.mzxid }, bytes);
     const now = drafts.get(znode.path);
     if (now === draft) {
       drafts.delete(znode.path);
@@ -114,7 +114,7 @@ export const save = (znode) => act(znode.path, async () => {
     await load();
     return t('Saved.');
   } catch (e) {
-    if (e.failure === 'BAD_VERSION') {
+    if (e.failure === 'BAD_VERSION' || e.failure === 'RECREATED') {
       compares = true;
       await load();
     }
@@ -146,6 +146,7 @@ async function upload(event, znode) {
       throw new Error(tell('{name} has {size}; a znode holds up to {limit} (jute.maxbuffer).',
         { name: file.name, size: size(file.size), limit: size(znode.limit) }));
     }
+    const { version, czxid: seen } = znode.stat;
     const agreed = await ask({
       title: tell('Replace the data of {path}?', znode),
       content: () => html`<p>${tell('{before} are replaced by {name} with {after}.',
@@ -156,7 +157,7 @@ async function upload(event, znode) {
     if (!agreed) {
       return null;
     }
-    await request('PUT', 'znode', { path: znode.path, version: znode.stat.version }, await file.arrayBuffer());
+    await request('PUT', 'znode', { path: znode.path, version, seen }, await file.arrayBuffer());
     await load();
     return t('Saved.');
   });

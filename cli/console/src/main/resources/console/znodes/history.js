@@ -1,11 +1,11 @@
 // Recent changes of a znode, also of a deleted one, and how to restore its data.
 
 import { html } from '../lib/lit-html.js';
-import { get, request } from '../api.js';
+import { get, request, visitor } from '../api.js';
 import { t } from '../words.js';
 import { contentOf, download, size } from './content.js';
 import { differences } from './diff.js';
-import { act, explain, tell } from './failures.js';
+import { actOnce, explain, tell } from './failures.js';
 import { draw, load, nameOf, open } from './state.js';
 
 const SHOWN = 100_000;
@@ -13,12 +13,12 @@ const SHOWN = 100_000;
 // The server reads all its log files for a list: the page waits this many times as long before it asks again.
 const PAUSE = 20;
 
-let past = null; // { path, mzxid, changes, error, until }
+let past = null; // { path, visitor, mzxid, changes, error, until }
 let reading = false;
 
 async function read() {
   const { path, znode } = open;
-  const found = { path, mzxid: znode?.stat?.mzxid, changes: [], error: '' };
+  const found = { path, visitor: visitor(), mzxid: znode?.stat?.mzxid, changes: [], error: '' };
   const start = Date.now();
   reading = true;
   try {
@@ -34,13 +34,10 @@ async function read() {
   draw();
 }
 
-const restore = ({ content, time }) => act(open.path, async () => {
+const restore = ({ content, time, zxid }) => actOnce(open.path, async () => {
   const { path, znode } = open;
-  if (znode) {
-    await request('PUT', 'znode', { path, version: znode.stat.version }, content.bytes);
-  } else {
-    await request('POST', 'znode', { path, parents: true }, content.bytes);
-  }
+  const present = znode ? { version: znode.stat.version, seen: znode.stat.czxid } : {};
+  await request('POST', 'restore', { path, zxid, ...present }, content.bytes);
   await load();
   return tell('The data of {time} are restored.', { time: when(time) });
 });
@@ -49,7 +46,8 @@ export const when = (millis) => (millis ? new Date(millis).toLocaleString(undefi
   // Some languages put marks of direction into dates, which the page would show.
   .replace(/\p{Cf}/gu, '');
 
-export const session = (id) => html`<a href="#/Sessions?${new URLSearchParams({ session: id })}"><code>${id}</code></a>`;
+export const session = (id) => (id === '(hidden)' ? t('(hidden)')
+  : html`<a href="#/Sessions?${new URLSearchParams({ session: id })}"><code>${id}</code></a>`);
 
 function value(change, before, changes) {
   const { content } = change;
@@ -77,6 +75,8 @@ const item = (change, before, changes) => {
 /// @param changes whether the console may make changes
 export function view(changes) {
   const { path, znode } = open;
+  // Another user may not see the same values.
+  past = past?.visitor === visitor() ? past : null;
   const news = past?.path === path && past.mzxid !== znode?.stat?.mzxid && Date.now() > past.until;
   if ((past?.path !== path || news) && !reading) {
     queueMicrotask(read);

@@ -15,7 +15,7 @@ export const CHINESE = {
   'Loading …': '加载中……',
   'Not saved yet:': '尚未保存：',
   '{path} does not exist.': '{path} 不存在。',
-  '{path} was deleted by somebody else.': '{path} 已被他人删除。',
+  '{path} has been deleted.': '{path} 已被删除。',
   'Your text is not saved:': '你的文本尚未保存：',
   'Create it …': '创建…',
   'The ACL does not allow you to read {path}. Sign in as a user who may do it.':
@@ -53,6 +53,7 @@ export const CHINESE = {
   'The stored data are binary.': '当前数据是二进制的。',
 
   // permissions
+  'For znodes with an ACL: the user and password of addauth digest, or of SASL.': '用于有 ACL 的 znode：addauth digest 或 SASL 的用户名和密码。',
   read: '读',
   write: '写',
   create: '创建',
@@ -91,6 +92,7 @@ export const CHINESE = {
   Refresh: '刷新',
 
   // actions
+  'The server is working on it. This cannot be cancelled.': '服务器正在处理，无法取消。',
   'Copy …': '复制…',
   'Move …': '移动…',
   'Import …': '导入…',
@@ -115,7 +117,6 @@ export const CHINESE = {
   Move: '移动',
   'new path': '新路径',
   'All znodes below it go with it.': '所有后代节点一并处理。',
-  'The new znodes are persistent, also for containers and those with a TTL.': '新 znode 均为持久节点，容器节点和 TTL 节点也不例外。',
   'Incomplete, for lack of permissions. Znodes left out: {count}, such as {paths}': '权限不足，结果不完整：跳过了 {count} 个 znode，如 {paths}',
   'Znodes copied: {count}.': '已复制 {count} 个 znode。',
   'Znodes moved: {count}.': '已移动 {count} 个 znode。',
@@ -143,13 +144,19 @@ export const CHINESE = {
     '此 leader 不为客户端服务（leaderServes=no）。请在 follower 的控制台查看 znode。',
   'This server has no contact with a quorum. The page Overview shows which servers are missing.':
     '本服务器无法联系到多数派。“概览”页面会显示缺少哪些服务器。',
-  '{path} does not exist. Somebody may have deleted it.': '{path} 不存在，可能已被他人删除。',
+  'The server has not replied to the console. If you have asked for a change, check whether it was made.':
+    '服务器没有回复控制台。如果你提交了修改，请检查它是否已生效。',
+  'The server rejects this request. It may concern a system znode, or the servers may be at their memory limit.':
+    '服务器拒绝此请求。它可能涉及系统节点，也可能是服务器已达到内存上限。',
+  'Not done: {path} was deleted and created again meanwhile.': '未执行：{path} 在此期间被删除后又重新创建。',
+  '{added} was created after the znodes were counted, so {path} is not deleted. Check the new number.':
+    '{added} 是在统计之后创建的，因此未删除 {path}。请确认新的数量。',
   'The ACL does not allow this on {path}. Sign in as a user who may do it.':
     'ACL 不允许对 {path} 执行此操作。请以有权限的用户登录。',
   'The server rejects this user. Sign in again.': '服务器拒绝该用户。请重新登录。',
   'Not done: somebody else has changed {path} meanwhile.': '未执行：{path} 已被他人修改。',
   '{path} exists already. Choose another name.': '{path} 已存在。请换一个名称。',
-  '{path} has children now. Delete it again to see how many.': '{path} 现在有子节点。请再次删除以查看数量。',
+  '{path} has got children meanwhile.': '{path} 在此期间有了子节点。',
   'An ephemeral znode cannot have children.': '临时节点不能有子节点。',
   'The parent of {path} is ephemeral and cannot have children.': '{path} 的父节点是临时节点，不能有子节点。',
   'The server rejects this ACL. Each entry needs a scheme that the server knows and a valid id.':
@@ -173,7 +180,7 @@ export const CHINESE = {
     '{path} 及其后代节点过大，无法一次移动。请先复制，再删除 {path}。',
   '{to} is {path} itself or below it. Choose another path.': '{to} 就是 {path} 或在其之下。请换一个路径。',
   '{path} cannot be deleted.': '{path} 不能删除。',
-  '{path} is ephemeral and cannot be copied.': '{path} 是临时节点，不能复制。',
+  '{path} is ephemeral and cannot be copied or moved.': '{path} 是临时节点，不能复制或移动。',
   'The ACL of {path} is only shown to users who can change it. Sign in as one.':
     '只有可修改 {path} 的 ACL 的用户才能看到它。请以这样的用户登录。',
   'The data are too large for a znode; the limit is {limit} bytes (jute.maxbuffer).':

@@ -2,6 +2,7 @@ package io.quorate.undelete;
 
 import io.quorate.client.CreateMode;
 import io.quorate.model.Acl;
+import io.quorate.subtree.ZnodeType;
 import io.quorate.tree.Znode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,11 +15,8 @@ record PastZnode(String path, byte @Nullable [] data, List<Acl> acl, CreateMode 
     private static final int MAX_CREATE_BYTES = (1 << 20) - 16 * 1024;
 
     static PastZnode of(String path, Znode znode) {
-        CreateMode mode = znode.isContainer()
-                ? CreateMode.CONTAINER
-                : znode.isTtl() ? CreateMode.PERSISTENT_WITH_TTL : CreateMode.PERSISTENT;
-        return new PastZnode(
-                path, znode.data(), znode.acl(), mode, znode.isTtl() ? znode.ttlMillis() : 0, znode.createdChildren());
+        ZnodeType type = ZnodeType.of(znode);
+        return new PastZnode(path, znode.data(), znode.acl(), type.mode(), type.ttlMillis(), znode.createdChildren());
     }
 
     int dataBytes() {

@@ -7,8 +7,8 @@ import io.quorate.command.PointInTime;
 import io.quorate.command.PrintableText;
 import io.quorate.command.Progress;
 import io.quorate.command.Sentences;
-import io.quorate.command.ShellWord;
 import io.quorate.model.SessionId;
+import io.quorate.model.ShellWord;
 import io.quorate.model.ZnodePath;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
@@ -225,8 +225,8 @@ record SubtreeSearch(String top, Progress progress, Consumer<String> warn) {
                             + ").");
             if (others > 0) {
                 origin.add("Other deletions took " + Sentences.count(others, "znode")
-                        + " there. To undo those, find their zxid with 'quorate history " + ShellWord.quoted(top)
-                        + " --below', and give --before ZXID.");
+                        + " there. To undo those, find their zxid with `quorate history " + ShellWord.quoted(top)
+                        + " --below`, and give --before ZXID.");
             }
             return replay.subtree.isEmpty()
                     ? null

@@ -22,6 +22,8 @@ import io.quorate.installation.EnsembleTarget;
 import io.quorate.model.ZnodePath;
 import io.quorate.shell.format.FailureText;
 import io.quorate.storage.log.LogReader;
+import io.quorate.subtree.RefusedException;
+import io.quorate.subtree.SequenceCounter;
 import io.quorate.undelete.UndeletePlan.Action;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -129,13 +131,18 @@ public final class UndeleteCommand extends Subcommand {
             var plan = new UndeletePlan(client, found.subtree(), overwrites, !skipsCounters);
             progress.hide();
             show(found, plan, server);
+            if (!dryRun) {
+                plan.checkPermissions();
+            }
             return execute(plan, top, progress);
+        } catch (RefusedException e) {
+            return fail(
+                    1, PrintableText.of(String.valueOf(e.getMessage())) + " Give --auth or --client-configuration.");
         } catch (RequestException e) {
             return fail(
                     1,
                     "Stopped: " + PrintableText.of(FailureText.of(e)) + "\n" + remedy(e)
-                            + "Run this command again to finish. Until then, protected znodes that it has created may have"
-                            + " a temporary ACL entry for this client. As another user on another machine, add --overwrite.");
+                            + "Run this command again to finish.");
         }
     }
 
@@ -277,6 +284,9 @@ public final class UndeleteCommand extends Subcommand {
     }
 
     private static String remedy(RequestException e) {
+        if (e.is(Failure.NO_AUTH) && SequenceCounter.isGuest(String.valueOf(e.path()))) {
+            return "An ACL does not let you raise a sequence counter. Log in with --auth, or give --skip-counters. ";
+        }
         return switch (e.failure()) {
             case NO_AUTH, SESSION_CLOSED_REQUIRE_AUTH ->
                 "Give --auth or --client-configuration of a user with access, or of the super user. ";

@@ -10,19 +10,18 @@ import io.quorate.model.Identity;
 import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Response;
 import io.quorate.subtree.ExportedZnode;
+import io.quorate.subtree.PermissionProbe;
 import io.quorate.subtree.Pipeline;
 import io.quorate.subtree.SequenceCounter;
-import io.quorate.subtree.TemporaryAcls;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -40,8 +39,6 @@ final class UndeletePlan {
     enum Action {
         CREATE,
         OVERWRITE,
-        /// An interrupted run has left its temporary ACL entry.
-        FINISH,
         /// It has other data or another ACL now, or this user may not read it.
         KEEP,
         NONE
@@ -57,7 +54,6 @@ final class UndeletePlan {
     private final PastSubtree past;
     private final boolean overwrites;
     private final boolean counts;
-    private final TemporaryAcls acls;
     private final Pipeline pipeline = new Pipeline();
     private final NavigableMap<String, Step> steps = new TreeMap<>();
 
@@ -67,11 +63,6 @@ final class UndeletePlan {
         this.past = past;
         this.overwrites = overwrites;
         this.counts = counts;
-        acls = new TemporaryAcls(client);
-        // An old ZooKeeper closes the connection when it is asked for the identities, so nothing may be in flight then.
-        for (PastZnode znode : past.znodes()) {
-            var unused = widened(znode);
-        }
         Deque<Reading> readings = new ArrayDeque<>();
         for (PastZnode znode : past.znodes()) {
             Step parent = steps.get(ZnodePath.parent(znode.path()));
@@ -109,10 +100,7 @@ final class UndeletePlan {
                     && Arrays.equals(live.data(), UNFILLED)) {
                 return new Step(znode, Action.OVERWRITE, ExportedZnode.counter(live.stat()));
             }
-            Action action = isSame
-                    ? Action.NONE
-                    : live.stat().aversion() == 0 && isTemporary(acl, znode) ? Action.FINISH : ifDifferent;
-            return new Step(znode, action, ExportedZnode.counter(live.stat()));
+            return new Step(znode, isSame ? Action.NONE : ifDifferent, ExportedZnode.counter(live.stat()));
         } catch (RequestException e) {
             return switch (e.failure()) {
                 case NO_NODE -> new Step(znode, Action.CREATE, 0);
@@ -135,27 +123,23 @@ final class UndeletePlan {
                         .toList());
     }
 
-    /// The interrupted run may have had no login, and so needed the entry although this run does not.
-    private boolean isTemporary(List<Acl> live, PastZnode znode) {
-        int size = znode.acl().size();
-        return TemporaryAcls.mayNeedEntry(znode.acl(), permissionsToFill(znode))
-                && live.size() > size
-                && isSameAcl(live.subList(0, size), znode)
-                && live.subList(size, live.size()).stream().allMatch(acls::isAdditionalEntry);
-    }
-
-    private int permissionsToFill(PastZnode znode) {
-        int needed = znode.counter() == 0 && !past.hasChildren(znode.path()) ? 0 : SequenceCounter.PERMISSIONS;
-        return needed | (znode.needsTwoRequests() ? Acl.READ | Acl.WRITE : 0);
-    }
-
-    /// The ACL with which this client can fill the znode, unless its own ACL allows that.
-    private Optional<List<Acl>> widened(PastZnode znode) throws InterruptedException {
-        return acls.widen(
-                        new ExportedZnode(znode.path(), new byte[0], znode.acl(), -1),
-                        permissionsToFill(znode),
-                        pipeline)
-                .map(ExportedZnode::acl);
+    /// Changes nothing.
+    ///
+    /// @throws RefusedException if the ACL of a missing znode would not let this client fill it
+    void checkPermissions() throws InterruptedException {
+        Map<String, PermissionProbe> probes = new HashMap<>();
+        for (PastZnode znode : znodes(Action.CREATE)) {
+            String path = znode.path();
+            // A probe needs a parent that exists.
+            PermissionProbe probe = probes.getOrDefault(ZnodePath.parent(path), new PermissionProbe(client, path));
+            if (past.hasChildren(path)) {
+                probes.put(path, probe);
+                probe.requireCreate(path, znode.acl());
+            }
+            if (znode.needsTwoRequests()) {
+                probe.requireWrite(path, znode.acl());
+            }
+        }
     }
 
     /// A parent comes before its children.
@@ -185,22 +169,19 @@ final class UndeletePlan {
                 && counterGaps().isEmpty();
     }
 
-    /// Counters follow the children, as an emptied container may be deleted. ACLs come last, as they may lock this
-    /// client out.
+    /// Counters follow the children, as an emptied container may be deleted. Overwriting comes last, as an ACL may
+    /// lock this client out.
     ///
     /// @return the znodes that another client has created meanwhile
     Set<String> execute(Progress progress) throws InterruptedException {
         Set<String> taken = new TreeSet<>();
-        List<PastZnode> otherAcls = new ArrayList<>(znodes(Action.FINISH));
         for (PastZnode znode : znodes(Action.CREATE)) {
             progress.show(() -> "Creating " + PrintableText.of(znode.path()));
-            Optional<List<Acl>> wide = widened(znode);
-            wide.ifPresent(ignored -> otherAcls.add(znode));
             pipeline.send(
                     () -> client.create(
                             znode.path(),
                             znode.needsTwoRequests() ? UNFILLED : znode.data(),
-                            wide.orElse(znode.acl()),
+                            znode.acl(),
                             znode.mode(),
                             znode.ttlMillis()),
                     znode.dataBytes(),
@@ -215,33 +196,25 @@ final class UndeletePlan {
                 }
             }
         }
-        for (PastZnode znode : znodes(Action.OVERWRITE)) {
-            overwrite(znode, otherAcls);
-        }
         pipeline.finish();
         for (PastZnode znode : counterGaps().keySet()) {
             progress.show(() -> "Raising the counter of " + PrintableText.of(znode.path()));
             SequenceCounter.raise(client, znode.path(), znode.counter());
         }
-        otherAcls.removeIf(znode -> taken.contains(znode.path()));
-        for (PastZnode znode : otherAcls) {
-            pipeline.send(
-                    () -> client.setAcl(znode.path(), znode.acl(), Client.ANY_VERSION),
-                    0,
-                    failure -> rethrowUnless(Failure.NO_NODE, failure));
+        for (PastZnode znode : znodes(Action.OVERWRITE)) {
+            overwrite(znode);
         }
-        pipeline.finish();
         return taken;
     }
 
     /// Changes only what differs: each change fires watches, or needs another permission.
-    private void overwrite(PastZnode znode, List<PastZnode> otherAcls) throws InterruptedException {
-        if (!Arrays.equals(Client.await(client.getData(znode.path(), false)).data(), znode.data())) {
-            var unused = Client.await(client.setData(znode.path(), znode.data(), Client.ANY_VERSION));
-        }
-        List<Acl> acl = Client.await(client.getAcl(znode.path())).acl();
-        if (!isSameAcl(acl, znode)) {
-            otherAcls.add(znode);
+    private void overwrite(PastZnode znode) throws InterruptedException {
+        String path = znode.path();
+        boolean hasAcl = isSameAcl(Client.await(client.getAcl(path)).acl(), znode);
+        if (!Arrays.equals(Client.await(client.getData(path, false)).data(), znode.data())) {
+            var unused = new ExportedZnode(path, znode.data(), hasAcl ? List.of() : znode.acl()).overwrite(client);
+        } else if (!hasAcl) {
+            var unused = Client.await(client.setAcl(path, znode.acl(), Client.ANY_VERSION));
         }
     }
 

@@ -147,14 +147,14 @@ final class EditedImportTest {
                 path: /a
                 znodes:
                 - {path: /a/b/c, data: deep}
-                - {path: /a/b, data: middle, acl: ["world:anyone:r"], counter: 7}
+                - {path: /a/b, data: middle, acl: ["world:anyone:cdr"], counter: 7}
                 - {path: /a/b-2}
                 - {path: /a/b/d, base64: w6Q=}
                 - {path: /a, data: top}
                 """);
         assertThat(List.of(data(""), data("/b"), data("/b/c"), data("/b/d")))
                 .containsExactly("top", "middle", "deep", "ä");
-        assertThat(acl("/b")).containsExactly("world:anyone:r");
+        assertThat(acl("/b")).containsExactly("world:anyone:cdr");
         assertThat(Client.await(client.exists(top + "/b", false)).map(ExportedZnode::counter))
                 .contains(7);
     }
@@ -225,6 +225,13 @@ final class EditedImportTest {
                 argumentSet("an ACL that PowerShell flattened", child + "acl: ip:::1:r ip:::2:r", "line 5: .*a list"),
                 argumentSet("an unknown scheme", child + "acl: ['wrold:anyone:r']", "line 4: .*wrold:anyone"),
                 argumentSet("an invalid id", child + "acl: ['ip:10.0.0.1:r', 'ip:db1:r']", "line 4: .*ip:db1"),
+                argumentSet(
+                        "a password in an ACL",
+                        child + "acl: ['digest:user:password:r']",
+                        "line 5: .*write digest:user:tpUq/4Pn5A64fVZyQ0gOJ8ZWqkY=:r"),
+                argumentSet("a hidden hash", child + "acl: ['digest:user:x:r']", "line 5: .*hide a hash"),
+                argumentSet("null and data", child + "data: x\n  nullData: true", "line 4: .*not both"),
+                argumentSet("a TTL that the server lacks", child + "ttl: 1000", "line 4: .*extendedTypesEnabled"),
                 argumentSet("auth without a login", child + "acl: ['auth::r']", "line 4: .*auth:"),
                 argumentSet("too much data", child + "data: " + "word ".repeat(220_000), "line 4: .*jute.maxbuffer"));
     }

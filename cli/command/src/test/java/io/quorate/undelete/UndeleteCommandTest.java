@@ -172,6 +172,15 @@ final class UndeleteCommandTest {
     }
 
     @Test
+    void aContainerWithWrittenDataReturnsAsAZnodeThatStays() throws Exception {
+        String _ = create("/written", CONTAINER);
+        Stat _ = client.setData("/written", new byte[] {1}, -1);
+        deleteAll("/written");
+
+        assertThat(undelete("/written", "--dry-run").succeeded()).contains("/written (persistent, ");
+    }
+
+    @Test
     void aSubtreeIsTakenFromAnyMoment() throws Exception {
         create("/moment");
         Stat first = client.setData("/moment", new byte[] {1}, -1);
@@ -191,7 +200,7 @@ final class UndeleteCommandTest {
 
     @Test
     void aRunThatHasStoppedHalfwayIsFinishedByTheNext() throws Exception {
-        create("/half", "/half/closed", "/half/closed/child", "/half/read-only", "/half/read-only/child");
+        create("/half", "/half/closed", "/half/closed/child", "/half/read-only");
         Stat _ = client.setACL("/half/read-only", READ_ACL_UNSAFE, -1);
         Map<String, Image> wanted = image("/half");
         deleteAll("/half");
@@ -200,9 +209,7 @@ final class UndeleteCommandTest {
 
         assertThat(undelete("/half", "--yes").refused())
                 .contains("/half/closed/child", "--auth", "Run this command again");
-        assertThat(client.getACL("/half/read-only", null))
-                .as("with the temporary entry")
-                .hasSize(2);
+        assertThat(client.getACL("/half/read-only", null)).isEqualTo(READ_ACL_UNSAFE);
         Stat _ = client.setACL("/half/closed", OPEN_ACL_UNSAFE, -1);
 
         String _ = undelete("/half", "--yes").succeeded();
@@ -369,7 +376,7 @@ final class UndeleteCommandTest {
     }
 
     @Test
-    void aRunWithALoginRemovesTheTemporaryEntriesOfOneWithout() throws Exception {
+    void aUserWhomAnAclWouldLockOutChangesNothing() throws Exception {
         create("/login", "/login/a", "/login/a/child", "/login/z", "/login/z/child");
         Stat _ = client.setACL("/login/a", CREATOR_ALL_ACL, -1);
         Stat _ = client.setACL("/login/z", CREATOR_ALL_ACL, -1);
@@ -378,8 +385,10 @@ final class UndeleteCommandTest {
         create("/login");
         String _ = client.create("/login/z", "/login/z".getBytes(UTF_8), CREATOR_ALL_ACL, PERSISTENT);
 
-        assertThat(undelete("/login", "--yes").refused()).contains("--auth", "temporary ACL entry");
-        assertThat(client.getACL("/login/a", null)).hasSize(2);
+        assertThat(undelete("/login", "--yes").refused()).contains("the ACL of /login/a ", "--auth");
+        assertThat(undelete("/login", "--yes", "--auth", "other:user").refused())
+                .contains("Nothing was changed");
+        assertThat(client.getChildren("/login", false)).containsExactly("z");
 
         String _ = undelete("/login", "--yes", "--auth", SUPER_USER).succeeded();
         assertThat(image("/login")).isEqualTo(wanted);

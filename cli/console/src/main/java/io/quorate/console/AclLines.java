@@ -31,6 +31,10 @@ final class AclLines {
                         400,
                         "'" + entry.unknownLetters().charAt(0) + "' is not a permission; expected c, d, r, w or a.");
             }
+            String problem = AclEntry.hashProblem(entry.acl());
+            if (problem != null) {
+                throw new HttpErrorException(400, "The ACL is not saved: " + problem);
+            }
             list.add(entry.acl());
         }
         return list;

@@ -17,6 +17,8 @@ record Admission(ServerConfig config) {
     enum Way {
         /// As any client, with `addauth digest` if the visitor has signed in.
         DIGEST,
+        /// The same, with a SASL login too if the password is that of a SASL user.
+        DIGEST_OR_SASL,
         /// With the visitor's user and password as a SASL login.
         SASL,
         /// As the super user, who is always accepted on the server's own connections.
@@ -32,7 +34,9 @@ record Admission(ServerConfig config) {
         boolean reachable =
                 plainPort || !requiresCertificate() || config.admin().token() != null;
         if (reachable && auth.admits(identities)) {
-            return Way.DIGEST;
+            boolean maySasl =
+                    signedIn && !identities.contains(Identity.SUPER) && auth.takesSasl() && hasSaslPasswords();
+            return maySasl ? Way.DIGEST_OR_SASL : Way.DIGEST;
         }
         if (identities.contains(Identity.SUPER)) {
             return Way.SUPER_USER;

@@ -1,6 +1,7 @@
 package io.quorate.console;
 
 import io.quorate.admin.Fields;
+import io.quorate.model.ShellWord;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.storage.directory.KeptSet;
 import io.quorate.storage.inspection.Inspection;
@@ -39,7 +40,7 @@ record BackupPage(ServerConfig config, long lastBackupMillis) {
                         "command",
                         config.membership().standalone() || file == null
                                 ? null
-                                : "bin/quorate backup DIR --config " + file.toAbsolutePath());
+                                : "bin/quorate backup DIR --config " + ShellWord.quoted(file.toAbsolutePath()));
     }
 
     private Set<Path> directories() {

@@ -16,29 +16,23 @@ import java.util.List;
 /// Checks whether any ACL contains this user with this password. The `digest` scheme itself accepts any
 /// password; a wrong one just grants no access.
 record PasswordCheck(ServerStats stats, AuthSettings settings, VisitorSessions sessions) {
-    /// @return `known`: `yes`, `unknown`, or `other password` if ACLs contain the user with other passwords only
+    /// No answer prevents a sign-in: the client port accepts the password too.
+    ///
+    /// @return `known`: `yes` or `unknown`
     Fields check(WebRequest request) throws HttpErrorException, InterruptedException {
         String credentials = Visitor.credentials(request);
-        if (sessions.way(request) == Admission.Way.SASL) {
-            // The login fails with a wrong password.
-            sessions.visitor(request);
+        if (sessions.hasSaslLogin(request)) {
             return new Fields().with("known", "yes");
         }
         SessionsAndWatches survey = stats.sessionsAndWatches();
         List<List<Acl>> acls = survey == null ? List.of() : survey.tree().recentAcls();
         if (!(settings.authenticate(DigestScheme.NAME, credentials.getBytes(StandardCharsets.UTF_8), "")
                 instanceof Authentication.Accepted(List<Identity> identities))) {
-            throw new HttpErrorException(403, "This server does not accept users with passwords.");
+            throw new HttpErrorException(
+                    403, "This server has no digest authentication, and no SASL user with this password.");
         }
-        List<Identity> named =
-                acls.stream().flatMap(Collection::stream).map(Acl::identity).toList();
-        if (identities.contains(Identity.SUPER) || named.stream().anyMatch(identities::contains)) {
-            return new Fields().with("known", "yes");
-        }
-        String user = settings.userName(identities.getLast());
-        boolean occurs = named.stream()
-                .anyMatch(identity -> identity.scheme().equals(DigestScheme.NAME)
-                        && settings.userName(identity).equals(user));
-        return new Fields().with("known", occurs ? "other password" : "unknown");
+        boolean isKnown = identities.contains(Identity.SUPER)
+                || acls.stream().flatMap(Collection::stream).map(Acl::identity).anyMatch(identities::contains);
+        return new Fields().with("known", isKnown ? "yes" : "unknown");
     }
 }

@@ -5,8 +5,13 @@ import io.quorate.subtree.Omissions;
 import io.quorate.subtree.SubtreeWalk;
 import io.quorate.subtree.ZnodeCopy;
 import io.quorate.subtree.ZnodeReader;
+import io.quorate.subtree.ZnodeType;
+import io.quorate.tree.Tree;
+import io.quorate.tree.Znode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Reads a whole subtree into memory, within a budget.
 ///
@@ -38,8 +43,9 @@ record Subtree(Client client, String top, SubtreeBudget budget, Omissions omissi
         return paths;
     }
 
+    /// @param tree this server's, which has the types of the znodes
     /// @throws HttpErrorException if they are too many or too large, or if the server hides a part of an ACL
-    List<ZnodeCopy> copies() throws InterruptedException, HttpErrorException {
+    List<ZnodeCopy> copies(Supplier<Tree> tree) throws InterruptedException, HttpErrorException {
         checkCount(Client.await(client.getAllChildrenNumber(top)));
         List<ZnodeCopy> copies = new ArrayList<>();
         // Without the top, nothing would be left.
@@ -51,9 +57,19 @@ record Subtree(Client client, String top, SubtreeBudget budget, Omissions omissi
             AclLines.checkNotHidden(znode.path(), znode.acl());
             budget.addPath(znode.path());
             budget.add(znode.data().length);
-            copies.add(new ZnodeCopy(znode.path(), znode.data(), budget.addAcl(znode.acl()), znode.stat()));
+            copies.add(new ZnodeCopy(
+                    znode.content().with(budget.addAcl(znode.acl()), ZnodeType.PERSISTENT), znode.stat()));
         }
+        Tree now = tree.get();
+        copies.replaceAll(copy -> typed(copy, now.find(copy.path())));
         return copies;
+    }
+
+    /// @param stored null if it was deleted meanwhile
+    private static ZnodeCopy typed(ZnodeCopy copy, @Nullable Znode stored) {
+        return stored == null
+                ? copy
+                : new ZnodeCopy(copy.content().with(copy.acl(), ZnodeType.of(stored)), copy.stat());
     }
 
     private void checkCount(int below) throws HttpErrorException {

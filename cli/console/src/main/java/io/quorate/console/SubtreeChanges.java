@@ -3,26 +3,39 @@ package io.quorate.console;
 import io.quorate.admin.Fields;
 import io.quorate.client.Client;
 import io.quorate.client.RequestException;
+import io.quorate.client.ZnodePath;
 import io.quorate.subtree.MultiPipeline;
+import io.quorate.subtree.NotKept;
 import io.quorate.subtree.Omissions;
 import io.quorate.subtree.SubtreeCopy;
 import io.quorate.subtree.SubtreeDeletion;
+import io.quorate.subtree.SubtreeMove;
 import io.quorate.subtree.ZnodeCopy;
 import io.quorate.subtree.ZnodePaths;
+import io.quorate.tree.Tree;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Copies, moves and deletes subtrees. A change that fits into one request is atomic.
-record SubtreeChanges(Client client, int maxRequestBytes) {
+record SubtreeChanges(Client client, Supplier<Tree> tree, int maxRequestBytes) {
     /// Rejects the root and system znodes up front: the server would reject them only after most znodes are deleted.
-    Fields delete(String top, Omissions omissions) throws InterruptedException, HttpErrorException {
+    Fields delete(String top, SeenZnodes seen, Omissions omissions) throws InterruptedException, HttpErrorException {
         if (top.equals("/") || ZnodePaths.isSystem(top)) {
             throw new HttpErrorException(400, "SYSTEM", top + " cannot be deleted.").with("path", top);
         }
         Omissions unreadable = omissions.areForbidden() ? omissions : new Omissions();
         List<String> paths = new Subtree(client, top, unreadable).paths();
+        String added = seen.firstNew(paths);
+        if (added != null) {
+            throw new HttpErrorException(
+                            409,
+                            "ADDED",
+                            added + " was created after the znodes were counted, so " + top + " is not deleted.")
+                    .with("path", top)
+                    .with("added", added);
+        }
         if (unreadable.count() > 0) {
-            // One at a time, as this server may have a low size limit for requests.
-            return outcome(top, SubtreeDeletion.delete(client, top, 1, omissions), omissions);
+            return outcome(top, SubtreeDeletion.deleteSingly(client, paths, omissions), omissions);
         }
         MultiPipeline multis = multis();
         try {
@@ -37,18 +50,18 @@ record SubtreeChanges(Client client, int maxRequestBytes) {
         List<ZnodeCopy> copies = copies(from, to, omissions);
         MultiPipeline multis = multis();
         try {
-            new SubtreeCopy(client, copies, from, to).copy(multis);
+            NotKept notKept = new SubtreeCopy(client, copies, from, to).run(multis);
+            return with(notKept, outcome(to, copies.size(), omissions));
         } catch (RequestException e) {
             throw partly(to, (int) multis.applied(), copies.size(), e);
         }
-        return outcome(to, copies.size(), omissions);
     }
 
     /// Fails if a znode has changed meanwhile.
     Fields move(String from, String to) throws InterruptedException, HttpErrorException {
         List<ZnodeCopy> copies = copies(from, to, Omissions.forbidden());
-        SubtreeCopy copy = new SubtreeCopy(client, copies, from, to);
-        if (copy.moveRequests().stream().mapToLong(MultiPipeline::sizeBytes).sum() > maxRequestBytes) {
+        SubtreeMove move = new SubtreeMove(client, copies, from, to, maxRequestBytes);
+        if (!move.fits()) {
             throw new HttpErrorException(
                             413,
                             "TOO_LARGE_TO_MOVE",
@@ -56,24 +69,26 @@ record SubtreeChanges(Client client, int maxRequestBytes) {
                                     + from + ".")
                     .with("path", from);
         }
-        copy.move();
+        move.run(true);
         return new Fields().with("path", to).with("count", copies.size());
     }
 
     private List<ZnodeCopy> copies(String from, String to, Omissions omissions)
             throws InterruptedException, HttpErrorException {
+        ZnodePath.check(to);
         if (ZnodePaths.isWithin(to, from)) {
             throw new HttpErrorException(400, "INTO_ITSELF", to + " is " + from + " itself or below it.")
                     .with("path", from)
                     .with("to", to);
         }
         Subtree subtree = new Subtree(client, from, omissions);
-        List<ZnodeCopy> copies = subtree.copies();
+        List<ZnodeCopy> copies = subtree.copies(tree);
         for (ZnodeCopy copy : copies) {
             // For the request that creates it.
             subtree.budget().addPath(ZnodePaths.moved(copy.path(), from, to));
             if (copy.isEphemeral()) {
-                throw new HttpErrorException(400, "EPHEMERAL", copy.path() + " is ephemeral and cannot be copied.")
+                throw new HttpErrorException(
+                                400, "EPHEMERAL", copy.path() + " is ephemeral and cannot be copied or moved.")
                         .with("path", copy.path());
             }
         }
@@ -93,6 +108,10 @@ record SubtreeChanges(Client client, int maxRequestBytes) {
                 : fields.with("omitted", omissions.count()).with("omittedPaths", omissions.paths());
     }
 
+    static Fields with(NotKept notKept, Fields outcome) {
+        return notKept.sentences().isEmpty() ? outcome : outcome.with("notKept", notKept.sentences());
+    }
+
     /// @throws RequestException `cause` itself if nothing is done
     static HttpErrorException partly(String path, int done, int total, RequestException cause) {
         if (done == 0) {
@@ -103,6 +122,7 @@ record SubtreeChanges(Client client, int maxRequestBytes) {
                 .with("path", path)
                 .with("count", done)
                 .with("total", total)
-                .with("reason", cause.getMessage());
+                .with("reason", cause.getMessage())
+                .with("cause", new Fields().with("failure", cause.failure()).with("path", cause.path()));
     }
 }

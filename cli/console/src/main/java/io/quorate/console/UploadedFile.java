@@ -3,6 +3,7 @@ package io.quorate.console;
 import io.quorate.admin.Fields;
 import io.quorate.client.Client;
 import io.quorate.client.RequestException;
+import io.quorate.client.ZnodePath;
 import io.quorate.subtree.ExportReader;
 import io.quorate.subtree.ExportedZnode;
 import io.quorate.subtree.ImportCheck;
@@ -43,10 +44,8 @@ record UploadedFile(String from, List<ListedZnode> znodes) {
             for (ListedZnode listed = reader.next(); listed != null; listed = reader.next()) {
                 ExportedZnode znode = listed.znode();
                 budget.addPath(znode.path());
-                budget.add(znode.data().length);
-                znodes.add(new ListedZnode(
-                        new ExportedZnode(znode.path(), znode.data(), budget.addAcl(znode.acl()), znode.counter()),
-                        listed.line()));
+                budget.add(znode.dataBytes());
+                znodes.add(new ListedZnode(znode.with(budget.addAcl(znode.acl()), znode.type()), listed.line()));
                 counters += Math.max(0, znode.counter());
                 if (znodes.size() > SubtreeBudget.MAX_ZNODES) {
                     throw tooLarge(SubtreeBudget.MAX_ZNODES, "znodes");
@@ -60,7 +59,7 @@ record UploadedFile(String from, List<ListedZnode> znodes) {
         } catch (ExportReader.ZnodeTooLargeException e) {
             throw tooLarge(maxZnodeBytes, "bytes for one znode");
         } catch (IOException e) {
-            throw new HttpErrorException(400, "This is not an exported file: " + e.getMessage());
+            throw new HttpErrorException(400, "The file cannot be imported: " + e.getMessage());
         }
     }
 
@@ -96,34 +95,34 @@ record UploadedFile(String from, List<ListedZnode> znodes) {
     }
 
     Fields summary() {
-        return new Fields().with("path", from).with("count", znodes.size());
+        return new Fields().with("path", from).with("count", count());
     }
 
     /// @param to where the topmost znode of the file is created
     Fields run(Client client, String to, boolean overwrites) throws InterruptedException, HttpErrorException {
+        ZnodePath.check(to);
         check(client, to);
         SubtreeImport run = new SubtreeImport(client, from, to, overwrites);
-        int done = 0;
-        try {
-            for (; done < znodes.size(); done++) {
+        for (int i = 0; i < znodes.size(); i++) {
+            run.check(
+                    znodes.get(i).znode(),
+                    i + 1 < znodes.size() ? znodes.get(i + 1).znode() : null);
+        }
+        for (int done = 0; done < znodes.size(); done++) {
+            try {
                 // One at a time, so that nothing is created after a failure.
-                run.add(
-                        znodes.get(done).znode(),
-                        done + 1 < znodes.size() ? znodes.get(done + 1).znode() : null);
+                run.add(znodes.get(done).znode());
                 run.flush();
+            } catch (RequestException e) {
+                throw SubtreeChanges.partly(
+                        ZnodePaths.moved(znodes.get(done).path(), from, to), done, znodes.size(), e);
             }
-            run.finish();
-        } catch (RequestException e) {
-            if (done == znodes.size()) {
-                throw e;
-            }
-            throw SubtreeChanges.partly(ZnodePaths.moved(znodes.get(done).path(), from, to), done, znodes.size(), e);
-        } finally {
-            run.restoreAcls();
         }
-        for (ListedZnode listed : znodes) {
-            run.raiseCounter(listed.znode());
-        }
-        return new Fields().with("path", to).with("count", done);
+        return SubtreeChanges.with(run.finish(), new Fields().with("path", to).with("count", count()));
+    }
+
+    /// Without the parents of a selection.
+    private long count() {
+        return znodes.stream().filter(listed -> !listed.znode().ifMissing()).count();
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.console;
 
 import io.quorate.auth.AuthSettings;
 import io.quorate.auth.Authentication;
+import io.quorate.auth.SaslScheme;
 import io.quorate.client.Client;
 import io.quorate.client.ClientSettings;
 import io.quorate.client.ConnectString;
@@ -49,11 +50,13 @@ final class VisitorSessions implements AutoCloseable {
 
     private static final class VisitorSession {
         private final Client client;
+        private final boolean hasSaslLogin;
         private final long openedNanos = System.nanoTime();
         private long usedNanos = openedNanos;
 
-        private VisitorSession(Client client) {
+        private VisitorSession(Client client, boolean hasSaslLogin) {
             this.client = client;
+            this.hasSaslLogin = hasSaslLogin;
         }
 
         /// A server that has lost its quorum opens new sessions for reading, but does not continue old ones.
@@ -78,10 +81,17 @@ final class VisitorSessions implements AutoCloseable {
         Caller caller = Caller.of(request);
         Way way = way(request);
         List<Identity> identities = identities(way == Way.SASL ? new Caller("", caller.remote()) : caller);
-        if (way == Way.SASL) {
+        VisitorSession session = session(caller, way);
+        if (session.hasSaslLogin) {
             identities.addAll(auth.identitiesOfUser(Visitor.user(caller.credentials())));
         }
-        return new Visitor(session(caller, way), auth, List.copyOf(identities));
+        return new Visitor(session.client, auth, List.copyOf(identities));
+    }
+
+    /// @throws HttpErrorException if the server does not serve this visitor
+    boolean hasSaslLogin(WebRequest request) throws HttpErrorException, InterruptedException {
+        Way way = way(request);
+        return (way == Way.SASL || way == Way.DIGEST_OR_SASL) && session(Caller.of(request), way).hasSaslLogin;
     }
 
     /// @throws HttpErrorException if the server does not serve this visitor
@@ -113,7 +123,8 @@ final class VisitorSessions implements AutoCloseable {
         return identities;
     }
 
-    private synchronized Client session(Caller caller, Way way) throws HttpErrorException, InterruptedException {
+    private synchronized VisitorSession session(Caller caller, Way way)
+            throws HttpErrorException, InterruptedException {
         VisitorSession known = byCaller.get(caller);
         if (known != null && known.isStranded()) {
             // Without a connection this does not wait.
@@ -123,45 +134,63 @@ final class VisitorSessions implements AutoCloseable {
             if (known == null && byCaller.size() >= MAX_SESSIONS) {
                 throw new HttpErrorException(503, "Too many visitors are using this console.");
             }
-            known = new VisitorSession(way == Way.SASL ? openBySasl(caller) : openByDigest(caller));
+            known = open(caller, way);
             byCaller.put(caller, known);
             closeWhenIdle(caller, known);
         }
         known.usedNanos = System.nanoTime();
-        return known.client;
+        return known;
+    }
+
+    private VisitorSession open(Caller caller, Way way) throws HttpErrorException, InterruptedException {
+        Client client = way == Way.SASL || way == Way.DIGEST_OR_SASL ? openBySasl(caller, way) : null;
+        if (client == null && way == Way.SASL) {
+            throw new HttpErrorException(403, "WRONG_PASSWORD", "The server has no SASL user with this password.");
+        }
+        return client == null ? new VisitorSession(openByDigest(caller), false) : new VisitorSession(client, true);
     }
 
     private Client openByDigest(Caller caller) {
-        String credentials = caller.credentials();
         Client client = open(caller, settings());
-        if (!credentials.isEmpty()) {
-            var unused = client.addAuth("digest", credentials.getBytes(StandardCharsets.UTF_8));
-        }
+        addDigest(caller, client);
         return client;
     }
 
+    /// A server without that scheme would end the session.
+    private void addDigest(Caller caller, Client client) {
+        if (identities(caller).size() > 1) {
+            var unused = client.addAuth("digest", caller.credentials().getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
     /// Waits for the login, so that wrong passwords do not use up the sessions.
-    private Client openBySasl(Caller caller) throws HttpErrorException, InterruptedException {
+    ///
+    /// @return null if the server has no such user with this password
+    private @Nullable Client openBySasl(Caller caller, Way way) throws HttpErrorException, InterruptedException {
         String credentials = caller.credentials();
         String user = Visitor.user(credentials);
         Login login =
                 Login.withPassword(user, credentials.substring(Math.min(credentials.length(), user.length() + 1)));
         Client client = open(caller, settings().withSasl(new Sasl(login, null, "zookeeper", false)));
-        ConnectionState state = ConnectionState.CLOSED;
+        boolean isLoggedIn = false;
         try {
-            state = client.awaitConnected(LOGIN_MILLIS);
+            ConnectionState state = client.awaitConnected(LOGIN_MILLIS);
+            if (!state.isConnected() && state != ConnectionState.AUTH_FAILED) {
+                throw new HttpErrorException(503, "This server opens no sessions at present. Try again.");
+            }
+            if (state.isConnected() && way == Way.DIGEST_OR_SASL) {
+                addDigest(caller, client);
+            }
+            // With allowSaslFailedClients, a client stays connected after a wrong password.
+            isLoggedIn = state.isConnected()
+                    && Client.await(client.whoAmI()).stream()
+                            .anyMatch(identity -> identity.scheme().equals(SaslScheme.NAME));
         } finally {
-            if (!state.isConnected()) {
+            if (!isLoggedIn) {
                 client.close();
             }
         }
-        if (state == ConnectionState.AUTH_FAILED) {
-            throw new HttpErrorException(403, "WRONG_PASSWORD", "The server has no SASL user with this password.");
-        }
-        if (!state.isConnected()) {
-            throw new HttpErrorException(503, "NO_QUORUM", "This server opens no sessions at present. Try again.");
-        }
-        return client;
+        return isLoggedIn ? client : null;
     }
 
     private ClientSettings settings() {

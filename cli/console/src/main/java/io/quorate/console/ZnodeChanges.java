@@ -6,6 +6,7 @@ import io.quorate.client.CreateMode;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.model.Acl;
+import io.quorate.model.Identity;
 import io.quorate.model.ZnodePath;
 import io.quorate.subtree.Omissions;
 import io.quorate.subtree.Parents;
@@ -16,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// Changes one znode, in the session of a visitor.
-record ZnodeChanges(Visitor visitor) {
+record ZnodeChanges(Visitor visitor, SeenZnodes seen) {
     /// Requests in flight.
     private static final int AHEAD = 200;
 
@@ -27,7 +28,8 @@ record ZnodeChanges(Visitor visitor) {
             "ttl", CreateMode.PERSISTENT_WITH_TTL,
             "sequential-ttl", CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL);
 
-    Fields save(String path, byte[] data, int version) throws InterruptedException {
+    Fields save(String path, byte[] data, int version) throws InterruptedException, HttpErrorException {
+        seen.require(path);
         return ZnodePages.stat(Client.await(visitor.client().setData(path, data, version)));
     }
 
@@ -41,6 +43,8 @@ record ZnodeChanges(Visitor visitor) {
             throw new HttpErrorException(400, "mode=" + word + " is invalid; expected one of " + MODES.keySet() + ".");
         }
         int ttlMillis = Numbers.parse("ttl", parameters.getOrDefault("ttl", "0"));
+        // An invalid path must not leave parents behind.
+        io.quorate.client.ZnodePath.check(mode.isSequential() ? path + "0" : path);
         String parent = ZnodePath.parent(path);
         boolean inherits = "parent".equals(parameters.get("acl"));
         if (Boolean.parseBoolean(parameters.get("parents"))) {
@@ -67,7 +71,8 @@ record ZnodeChanges(Visitor visitor) {
         return acl;
     }
 
-    Fields delete(String path, int version) throws InterruptedException {
+    Fields delete(String path, int version) throws InterruptedException, HttpErrorException {
+        seen.require(path);
         Client.await(visitor.client().delete(path, version));
         return new Fields().with("path", path).with("count", 1);
     }
@@ -76,6 +81,10 @@ record ZnodeChanges(Visitor visitor) {
     /// @param sure whether the visitor has agreed to lose the permission to read it or to change its ACL
     Fields protect(String path, List<Acl> acl, int version, boolean below, boolean sure, Omissions omissions)
             throws InterruptedException, HttpErrorException {
+        if (visitor.identities().size() == 1
+                && acl.stream().anyMatch(entry -> entry.identity().scheme().equals(Identity.AUTH))) {
+            throw new HttpErrorException(400, "The scheme auth stands for the user who is signed in. Sign in first.");
+        }
         if (!sure && locksOut(acl)) {
             throw new HttpErrorException(
                             409, "LOCKS_OUT", "With this ACL you could no longer read " + path + " and change its ACL.")
@@ -83,6 +92,7 @@ record ZnodeChanges(Visitor visitor) {
         }
         // Listed first: afterwards the visitor may have lost the permission.
         List<String> paths = below ? protectable(path, omissions) : List.of(path);
+        seen.require(path);
         var unused = Client.await(visitor.client().setAcl(path, acl, version));
         Pipeline pipeline = new Pipeline(AHEAD);
         AtomicInteger refused = new AtomicInteger();

@@ -5,20 +5,27 @@ import io.quorate.auth.Authentication;
 import io.quorate.auth.DigestScheme;
 import io.quorate.client.Client;
 import io.quorate.client.Failure;
+import io.quorate.client.RequestException;
 import io.quorate.model.Identity;
+import io.quorate.model.Zxid;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.subtree.Calls;
 import io.quorate.subtree.ExportFormat;
 import io.quorate.subtree.ExportWriter;
+import io.quorate.subtree.NotKept;
 import io.quorate.subtree.Omissions;
+import io.quorate.subtree.Quotas;
+import io.quorate.subtree.RefusedException;
 import io.quorate.subtree.ZnodeCopy;
 import io.quorate.transport.web.WebRequest;
 import io.quorate.transport.web.WebResponse;
+import io.quorate.tree.Tree;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -30,7 +37,18 @@ final class ZnodeRoutes {
 
     /// Names of the routes that need a session of the visitor.
     private static final Set<String> IN_SESSION = Set.of(
-            "children", "znode", "poll", "below", "history", "acl", "copy", "move", "subtree", "inspect", "import");
+            "children",
+            "znode",
+            "poll",
+            "below",
+            "history",
+            "acl",
+            "copy",
+            "move",
+            "subtree",
+            "inspect",
+            "import",
+            "restore");
     /// Requests that hold a subtree in memory, beside an export and a change of the ACLs below a znode.
     private static final Set<String> SUBTREES =
             Set.of("DELETE subtree", "POST copy", "POST move", "POST import", "POST inspect");
@@ -79,9 +97,21 @@ final class ZnodeRoutes {
                 if (!IN_SESSION.contains(name)) {
                     throw notFound(name);
                 }
-                yield request.method().equals("GET")
-                        ? read(name, visitor(request), path, parameters)
-                        : writeInTurn(name, visitor(request), path, request);
+                Visitor visitor = visitor(request);
+                if (request.method().equals("GET")) {
+                    yield read(name, visitor, path, parameters);
+                }
+                try {
+                    yield writeInTurn(name, visitor, path, request);
+                } catch (RefusedException e) {
+                    throw new HttpErrorException(409, String.valueOf(e.getMessage()));
+                } catch (RequestException e) {
+                    HttpErrorException better = new ParentFailures(visitor, stats.appliedTree(), route, path).of(e);
+                    if (better != null) {
+                        throw better;
+                    }
+                    throw e;
+                }
             }
         };
     }
@@ -102,23 +132,30 @@ final class ZnodeRoutes {
         String path = request.parameters().getOrDefault("path", "/");
         Client client = visitor(request).client();
         Omissions omissions = omissions(request);
+        NotKept notKept = new NotKept();
+        notKept.addQuotas(Quotas.within(client, path));
         List<ZnodeCopy> znodes;
         awaitTurn();
         try {
-            znodes = new Subtree(client, path, omissions).copies();
+            znodes = new Subtree(client, path, omissions).copies(this::tree);
         } catch (Throwable failure) {
             turn.release();
             throw failure;
         }
         return new WebResponse(200, "application/json; charset=utf-8", Map.of(), out -> {
             // The text is never in memory as a whole: it is larger than the znodes.
-            try (ExportWriter writer = new ExportWriter(
-                    ExportFormat.JSON.factory().createGenerator(out).useDefaultPrettyPrinter(), path, omissions)) {
+            try {
+                ExportWriter writer = new ExportWriter(
+                        ExportFormat.JSON.factory().createGenerator(out).useDefaultPrettyPrinter(),
+                        path,
+                        omissions,
+                        notKept);
                 for (ZnodeCopy znode : znodes) {
                     if (znode.isPortable()) {
                         writer.write(znode);
                     }
                 }
+                writer.finish();
             } finally {
                 turn.release();
             }
@@ -137,10 +174,26 @@ final class ZnodeRoutes {
                         .with(
                                 "enforces_quotas",
                                 stats.config().znodes().writes().enforceQuota());
-            case "below" -> new Fields().with("count", Client.await(client.getAllChildrenNumber(path)));
+            case "below" -> below(client, path);
             case "history" -> history.of(visitor, path);
             default -> throw notFound(name);
         };
+    }
+
+    /// The zxid is for the parameter `seen` of a deletion. It is read first, so that it covers no znode that the count
+    /// lacks.
+    private Fields below(Client client, String path) throws InterruptedException, HttpErrorException {
+        String zxid = tree().zxid().toString();
+        int count = Calls.awaitUnless(Failure.NO_AUTH, client.getAllChildrenNumber(path))
+                .orElseThrow(() -> new HttpErrorException(403, "NO_AUTH", "The ACL does not let you read " + path + ".")
+                        .with("path", path)
+                        .with("zxid", zxid));
+        return new Fields().with("count", count).with("zxid", zxid);
+    }
+
+    /// Has all that this server has replied to so far.
+    private Tree tree() {
+        return Objects.requireNonNullElseGet(stats.tree(), stats::appliedTree);
     }
 
     private void awaitTurn() throws InterruptedException, HttpErrorException {
@@ -168,8 +221,11 @@ final class ZnodeRoutes {
             throws IOException, InterruptedException, HttpErrorException {
         Map<String, String> parameters = request.parameters();
         int version = Numbers.parse("version", parameters.getOrDefault("version", "-1"));
-        ZnodeChanges changes = new ZnodeChanges(visitor);
-        SubtreeChanges subtrees = new SubtreeChanges(visitor.client(), mostDataBytes());
+        String seenUpTo = parameters.get("seen");
+        SeenZnodes seen =
+                new SeenZnodes(visitor.client(), this::tree, seenUpTo == null ? null : zxid("seen", seenUpTo));
+        ZnodeChanges changes = new ZnodeChanges(visitor, seen);
+        SubtreeChanges subtrees = new SubtreeChanges(visitor.client(), this::tree, mostDataBytes());
         String to = parameters.getOrDefault("to", "");
         return switch (request.method() + " " + name) {
             case "POST poll" -> poll(visitor.client(), path, text(request));
@@ -178,8 +234,15 @@ final class ZnodeRoutes {
                 yield acl == null ? changes.save(path, body(request), version) : setAcl(visitor, path, acl, version);
             }
             case "POST znode" -> changes.create(path, body(request), parameters);
+            case "POST restore" -> {
+                byte[] data = body(request);
+                PastChanges past = history.znodeAt(visitor, path, zxid("zxid", parameters.getOrDefault("zxid", "")));
+                ZnodeRestore restore = new ZnodeRestore(visitor.client(), path, past);
+                seen.require(path);
+                yield parameters.containsKey("version") ? restore.replace(data, version) : restore.recreate(data);
+            }
             case "DELETE znode" -> changes.delete(path, version);
-            case "DELETE subtree" -> subtrees.delete(path, omissions(request));
+            case "DELETE subtree" -> subtrees.delete(path, seen, omissions(request));
             case "POST copy" -> subtrees.copy(path, to, omissions(request));
             case "POST move" -> subtrees.move(path, to);
             case "POST inspect" ->
@@ -197,6 +260,13 @@ final class ZnodeRoutes {
                         omissions(request));
             default -> throw notFound(name);
         };
+    }
+
+    private static Zxid zxid(String name, String text) throws HttpErrorException {
+        if (!text.matches("0x\\p{XDigit}{1,16}")) {
+            throw new HttpErrorException(400, name + "=" + text + " is invalid; expected a zxid.");
+        }
+        return new Zxid(Long.parseUnsignedLong(text.substring(2), 16));
     }
 
     /// The request of 0.1.0, which has commas between the entries. The pages use `PUT acl`.

@@ -1,7 +1,10 @@
 package io.quorate.subtree;
 
+import io.quorate.auth.Authentication;
+import io.quorate.auth.DigestScheme;
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +42,27 @@ public record AclEntry(Identity identity, String letters) {
         return acl.stream()
                 .map(Acl::identity)
                 .anyMatch(id -> id.scheme().equals("digest") && id.id().endsWith(":x"));
+    }
+
+    /// Servers accept any text in place of a digest's hash. No login then matches the entry, and the ACL shows a
+    /// password in clear.
+    ///
+    /// @return what is wrong with the entry; null if it has a hash, or is left for the server to reject
+    public static @Nullable String hashProblem(Acl entry) {
+        String[] id = entry.identity().id().split(":", 2);
+        if (!entry.identity().scheme().equals("digest")
+                || id.length < 2
+                || DigestScheme.hasHash(entry.identity().id())) {
+            return null;
+        }
+        if (id[1].equals("x")) {
+            return "the digest of " + id[0] + " has the x with which servers hide a hash; read the ACL as a user who"
+                    + " can change it";
+        }
+        var login = (Authentication.Accepted)
+                new DigestScheme("SHA1", "").authenticate(entry.identity().id().getBytes(StandardCharsets.UTF_8), "");
+        return "the digest of " + id[0] + " has a password in place of its hash; with SHA-1, the default, write "
+                + format(new Acl(entry.permissions(), login.identities().getFirst()));
     }
 
     public String unknownLetters() {

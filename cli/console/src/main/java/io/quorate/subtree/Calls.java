@@ -21,4 +21,18 @@ public final class Calls {
             throw e;
         }
     }
+
+    /// Whether the server has refused the request, so that it had no effect.
+    static boolean isRejection(RequestException e) {
+        return switch (e.failure()) {
+            case NO_AUTH,
+                    NO_NODE,
+                    NODE_EXISTS,
+                    NO_CHILDREN_FOR_EPHEMERALS,
+                    INVALID_ACL,
+                    QUOTA_EXCEEDED,
+                    BAD_ARGUMENTS -> true;
+            case null, default -> false;
+        };
+    }
 }

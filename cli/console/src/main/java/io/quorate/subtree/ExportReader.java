@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// People edit such files, and programs generate them. Whatever would be ignored or guessed is an error.
 public final class ExportReader {
     /// The console's export reports in these fields what it has left out.
-    private static final Set<String> REPORTS = Set.of("omitted", "omittedPaths");
+    private static final Set<String> REPORTS = Set.of("omitted", "omittedPaths", "notKept");
 
     /// A single znode takes more of the file than the reader was allowed to hold.
     public static final class ZnodeTooLargeException extends IOException {

@@ -4,14 +4,15 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import io.quorate.model.Acl;
 import java.io.IOException;
+import java.io.Writer;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/// Writes an exported file, one znode after another.
-public final class ExportWriter implements AutoCloseable {
+/// Writes an exported file, one znode after another. Only {@link #finish} makes it a file that can be imported.
+public final class ExportWriter {
     /// The time of the YAML parser grows with the square of a word's length: 1.5 s for a megabyte of data.
     private static final Base64.Encoder LINES = Base64.getMimeEncoder(16 * 1024, new byte[] {'\n'});
 
@@ -20,12 +21,13 @@ public final class ExportWriter implements AutoCloseable {
     /// @param out a JSON or YAML generator; its target stays open
     /// @param path the root path of the znodes
     public ExportWriter(JsonGenerator out, String path) throws IOException {
-        this(out, path, new Omissions());
+        this(out, path, new Omissions(), new NotKept());
     }
 
-    /// For the console's page, which shows the omissions, and saves the file without them.
-    public ExportWriter(JsonGenerator out, String path, Omissions omissions) throws IOException {
+    /// For the console's page, which shows the two reports, and saves the file without them.
+    public ExportWriter(JsonGenerator out, String path, Omissions omissions, NotKept notKept) throws IOException {
         this.out = out.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
+        comment(YamlFrame.FIRST);
         out.writeStartObject();
         out.writeStringField("path", path);
         if (omissions.count() > 0) {
@@ -36,20 +38,21 @@ public final class ExportWriter implements AutoCloseable {
             }
             out.writeEndArray();
         }
+        if (!notKept.sentences().isEmpty()) {
+            out.writeArrayFieldStart("notKept");
+            for (String sentence : notKept.sentences()) {
+                out.writeString(sentence);
+            }
+            out.writeEndArray();
+        }
         out.writeArrayFieldStart("znodes");
     }
 
     public void write(ZnodeCopy copy) throws IOException {
-        ExportedZnode znode = copy.at(copy.path());
+        ExportedZnode znode = copy.content();
         out.writeStartObject();
         out.writeStringField("path", znode.path());
-        String text = textOrNull(znode.data());
-        if (text == null) {
-            Base64.Encoder encoder = out instanceof YAMLGenerator ? LINES : Base64.getEncoder();
-            out.writeStringField("base64", encoder.encodeToString(znode.data()));
-        } else {
-            out.writeStringField("data", text);
-        }
+        writeData(znode.data());
         if (!znode.acl().equals(Acl.OPEN)) {
             out.writeArrayFieldStart("acl");
             for (Acl entry : znode.acl()) {
@@ -60,7 +63,25 @@ public final class ExportWriter implements AutoCloseable {
         if (znode.counter() >= 0) {
             out.writeNumberField("counter", znode.counter());
         }
+        if (znode.type().equals(ZnodeType.CONTAINER)) {
+            out.writeBooleanField("container", true);
+        } else if (znode.type().ttlMillis() > 0) {
+            out.writeNumberField("ttl", znode.type().ttlMillis());
+        }
         out.writeEndObject();
+    }
+
+    /// `data: null` cannot stand for a null value: programs write it for an absent field, which means empty data.
+    private void writeData(byte @Nullable [] data) throws IOException {
+        String text = data == null ? null : textOrNull(data);
+        if (data == null) {
+            out.writeBooleanField("nullData", true);
+        } else if (text == null) {
+            Base64.Encoder encoder = out instanceof YAMLGenerator ? LINES : Base64.getEncoder();
+            out.writeStringField("base64", encoder.encodeToString(data));
+        } else {
+            out.writeStringField("data", text);
+        }
     }
 
     /// Null if the data are not UTF-8, or have control characters other than tabs and line ends.
@@ -76,11 +97,19 @@ public final class ExportWriter implements AutoCloseable {
         }
     }
 
-    /// Ends the file.
-    @Override
-    public void close() throws IOException {
+    /// Ends the file. Do not call this after a failure: a part would look like the whole.
+    public void finish() throws IOException {
         out.writeEndArray();
         out.writeEndObject();
         out.close();
+        comment(YamlFrame.LAST);
+    }
+
+    /// The generator cannot write comments.
+    private void comment(String line) throws IOException {
+        if (out instanceof YAMLGenerator && out.getOutputTarget() instanceof Writer text) {
+            text.write(line + "\n");
+            text.flush();
+        }
     }
 }

@@ -1,49 +1,116 @@
 package io.quorate.subtree;
 
 import io.quorate.client.Client;
-import io.quorate.client.CreateMode;
+import io.quorate.client.RequestException;
 import io.quorate.model.Acl;
+import io.quorate.model.Identity;
 import io.quorate.model.Stat;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /// A znode in an exported file, or one that is to be created as a copy.
 ///
-/// @param counter the number of its next sequential child; negative if creating its children leads to that number
-public record ExportedZnode(String path, byte[] data, List<Acl> acl, int counter) {
-    /// How many children were ever created.
-    public static int counter(Stat stat) {
-        return (int) (((long) stat.cversion() + stat.numChildren()) / 2);
+/// @param acl empty if a file gives none. A new znode is then open, and an existing one keeps its ACL.
+/// @param counter the number of its next sequential child; negative if it does not matter
+/// @param ifMissing whether an existing znode stays as it is
+public record ExportedZnode(
+        String path, byte @Nullable [] data, List<Acl> acl, int counter, ZnodeType type, boolean ifMissing) {
+    /// A persistent znode without a counter.
+    public ExportedZnode(String path, byte @Nullable [] data, List<Acl> acl) {
+        this(path, data, acl, -1, ZnodeType.PERSISTENT, false);
     }
 
-    /// Servers do not tell which znodes are containers or have a TTL, so all are created persistent.
+    /// How many children were ever created.
+    public static int counter(Stat stat) {
+        // The cversion counts deletions too, so it overflows when the counter is at half of its maximum.
+        return (stat.cversion() + stat.numChildren()) >>> 1;
+    }
+
+    public ExportedZnode at(String otherPath) {
+        return new ExportedZnode(otherPath, data, acl, counter, type, ifMissing);
+    }
+
+    public ExportedZnode with(List<Acl> otherAcl, ZnodeType otherType) {
+        return new ExportedZnode(path, data, otherAcl, counter, otherType, ifMissing);
+    }
+
+    public int dataBytes() {
+        return data == null ? 0 : data.length;
+    }
+
+    public List<Acl> aclOfNewZnode() {
+        return acl.isEmpty() ? Acl.OPEN : acl;
+    }
+
     public CompletableFuture<Response.Created> create(Client client) {
-        return client.create(path, data, acl, CreateMode.PERSISTENT, 0);
+        return client.create(path, data, aclOfNewZnode(), type.mode(), type.ttlMillis());
     }
 
     /// The same as an operation of a multi.
     public Request.Create createRequest() {
-        CreateMode mode = CreateMode.PERSISTENT;
-        return new Request.Create(mode.op(), path, data, new ArrayList<>(acl), mode.flags(), 0);
+        return new Request.Create(
+                type.mode().op(),
+                path,
+                data,
+                new ArrayList<>(aclOfNewZnode()),
+                type.mode().flags(),
+                type.ttlMillis());
     }
 
-    /// Replaces the data and the ACL of the existing znode.
-    public void overwrite(Client client) throws InterruptedException {
+    /// Replaces the data and the ACL of the existing znode. No request changes both, so in between only clients that
+    /// both ACLs allow can read the znode.
+    ///
+    /// @return the ACL that it has now
+    public List<Acl> overwrite(Client client) throws InterruptedException {
         Response.AclAndStat former = Client.await(client.getAcl(path));
-        if (!former.acl().equals(acl)) {
-            // Fails now if the ACL may not be changed. Otherwise secret data would stay under the former ACL.
-            var unusedProbe =
-                    Client.await(client.setAcl(path, former.acl(), former.stat().aversion()));
+        if (acl.isEmpty() || former.acl().equals(acl)) {
+            var unused = Client.await(client.setData(path, data, Client.ANY_VERSION));
+            return former.acl();
         }
-        var unused = Client.await(client.setData(path, data, Client.ANY_VERSION));
-        var unusedStat = Client.await(client.setAcl(path, acl, Client.ANY_VERSION));
+        int aversion = Client.await(client.setAcl(
+                        path, withCommonReaders(former.acl()), former.stat().aversion()))
+                .aversion();
+        try {
+            var unused = Client.await(client.setData(path, data, Client.ANY_VERSION));
+        } catch (RequestException e) {
+            // After a lost connection, the znode may have the new data.
+            if (Calls.isRejection(e)) {
+                var unused = Client.await(client.setAcl(path, former.acl(), aversion));
+            }
+            throw e;
+        }
+        var unused = Client.await(client.setAcl(path, acl, aversion));
+        return acl;
+    }
+
+    /// `former`, in which only those may read whom the new ACL allows it too.
+    private List<Acl> withCommonReaders(List<Acl> former) {
+        List<Acl> entries = new ArrayList<>();
+        for (Acl entry : former) {
+            entries.add(
+                    reads(entry.identity(), acl) ? entry : new Acl(entry.permissions() & ~Acl.READ, entry.identity()));
+        }
+        for (Acl entry : acl) {
+            if (reads(entry.identity(), acl) && reads(entry.identity(), former) && !reads(entry.identity(), entries)) {
+                entries.add(new Acl(Acl.READ, entry.identity()));
+            }
+        }
+        return entries;
+    }
+
+    private static boolean reads(Identity reader, List<Acl> acl) {
+        return acl.stream()
+                .filter(entry -> (entry.permissions() & Acl.READ) != 0)
+                .map(Acl::identity)
+                .anyMatch(named -> named.equals(reader) || named.equals(Identity.ANYONE));
     }
 
     /// The approximate size of the request that creates it.
     public int requestBytes() {
-        return data.length + path.length() + MultiPipeline.OPERATION_BYTES;
+        return MultiPipeline.sizeBytes(createRequest());
     }
 }

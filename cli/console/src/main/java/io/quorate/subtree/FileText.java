@@ -23,6 +23,7 @@ final class FileText extends Reader {
     private final CharsetDecoder decoder;
     private final ByteBuffer bytes = ByteBuffer.allocate(BUFFER_SIZE).flip();
     private final CharBuffer chars = CharBuffer.allocate(BUFFER_SIZE).flip();
+    private final YamlFrame frame = new YamlFrame();
     private boolean begun;
     private boolean ended;
     private int line = 1;
@@ -59,6 +60,12 @@ final class FileText extends Reader {
     public int read(char[] into, int offset, int length) throws IOException {
         while (!chars.hasRemaining()) {
             if (!decode()) {
+                if (frame.isCutShort()) {
+                    throw new InvalidFileException(
+                            line,
+                            "the file was cut short: it lacks the line \"" + YamlFrame.LAST
+                                    + "\". If you have removed that line yourself, add it again");
+                }
                 return -1;
             }
         }
@@ -71,6 +78,7 @@ final class FileText extends Reader {
             }
             char next = chars.get();
             into[offset + count++] = next;
+            frame.accept(next);
             if (next == '\n') {
                 nextLine++;
             }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the ACLs and sizes in a file that the server would reject, and changes nothing. Call
+/// Finds the ACLs, TTLs and sizes in a file that the server would reject, and changes nothing. Call
 /// {@link #add} for each znode, and then {@link #finish}.
 ///
 /// Only the server knows its schemes and its `jute.maxbuffer`. It is asked to create a znode below
@@ -37,6 +37,7 @@ public final class ImportCheck {
 
     private @Nullable ListedZnode largest;
     private long largestBytes;
+    private boolean isTtlChecked;
 
     public ImportCheck(Client client) {
         this.client = client;
@@ -66,7 +67,7 @@ public final class ImportCheck {
     }
 
     private void include(ListedZnode listed) throws InvalidFileException, InterruptedException {
-        long bytes = (long) listed.znode().data().length + bytesOf(listed.path());
+        long bytes = (long) listed.znode().dataBytes() + bytesOf(listed.path());
         for (Acl entry : listed.znode().acl()) {
             Identity identity = entry.identity();
             long entryBytes = (long) ENTRY_BYTES + bytesOf(identity.scheme()) + bytesOf(identity.id());
@@ -79,9 +80,29 @@ public final class ImportCheck {
                 uncheckedBytes += entryBytes;
             }
         }
+        if (listed.znode().type().ttlMillis() > 0 && !isTtlChecked) {
+            checkTtl(listed);
+        }
         if (bytes > largestBytes) {
             largest = listed;
             largestBytes = bytes;
+        }
+    }
+
+    private void checkTtl(ListedZnode listed) throws InvalidFileException, InterruptedException {
+        isTtlChecked = true;
+        try {
+            var unused = Client.await(new ExportedZnode(
+                            nowhere, null, Acl.OPEN, -1, listed.znode().type(), false)
+                    .create(client));
+        } catch (RequestException e) {
+            if (e.is(Failure.UNIMPLEMENTED)) {
+                throw new InvalidFileException(
+                        listed.line(), "a znode with a TTL needs extendedTypesEnabled=true on the servers");
+            }
+            if (!Calls.isRejection(e)) {
+                throw e;
+            }
         }
     }
 
@@ -99,7 +120,7 @@ public final class ImportCheck {
 
     private static String rejection(Identity identity) {
         String advice = switch (identity.scheme()) {
-            case Identity.AUTH -> "log in first, with addauth";
+            case Identity.AUTH -> "log in first, as auth stands for your logins";
             case "world" -> "expected world:anyone";
             case "ip" -> "expected an IP address or a network";
             case "digest" -> "expected digest:USER:HASH";
@@ -125,7 +146,7 @@ public final class ImportCheck {
 
     /// A server closes the connection of a request that is too large.
     private void checkSize(ListedZnode listed, String path) throws InvalidFileException, InterruptedException {
-        int dataBytes = listed.znode().data().length;
+        int dataBytes = listed.znode().dataBytes();
         // A connection that is lost at this point has another cause.
         var unused = Client.await(client.exists(nowhere, false));
         try {
@@ -145,7 +166,7 @@ public final class ImportCheck {
 
     private void tryCreate(int dataBytes, List<Acl> acl) throws InterruptedException {
         try {
-            var unused = Client.await(new ExportedZnode(nowhere, new byte[dataBytes], acl, -1).create(client));
+            var unused = Client.await(new ExportedZnode(nowhere, new byte[dataBytes], acl).create(client));
         } catch (RequestException e) {
             // The second comes from a server at its memory limit, and is no fault of the file.
             if (!e.is(Failure.NO_NODE) && !e.is(Failure.BAD_ARGUMENTS)) {

@@ -4,6 +4,7 @@ import io.quorate.client.Client;
 import io.quorate.client.RequestException;
 import io.quorate.model.Acl;
 import io.quorate.protocol.client.Request;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,7 +16,7 @@ public final class MultiPipeline {
     public static final int DEFAULT_BYTES = 512 * 1024;
 
     /// The size of an operation without its path, data and ACL, rounded up.
-    static final int OPERATION_BYTES = 100;
+    private static final int OPERATION_BYTES = 50;
 
     /// Handles a multi that has failed, so that none of its operations was applied.
     public interface Handler {
@@ -45,18 +46,26 @@ public final class MultiPipeline {
         this.handler = handler;
     }
 
-    /// An upper bound for the size of an operation. A character takes at most three bytes.
+    /// An upper bound for the size of an operation.
     public static int sizeBytes(Request operation) {
-        int size = OPERATION_BYTES + 3 * String.valueOf(operation.path()).length();
+        int size = OPERATION_BYTES + bytesOf(String.valueOf(operation.path()));
         if (operation instanceof Request.Create create) {
             size += create.data() == null ? 0 : create.data().length;
             if (create.acl() != null) {
                 for (Acl entry : create.acl()) {
-                    size += entry == null ? 0 : 20 + 3 * entry.identity().id().length();
+                    size += entry == null
+                            ? 0
+                            : 20
+                                    + bytesOf(entry.identity().scheme()
+                                            + entry.identity().id());
                 }
             }
         }
         return size;
+    }
+
+    private static int bytesOf(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
     public void add(Request operation) throws InterruptedException {

@@ -26,8 +26,12 @@ public final class SubtreeDeletion {
     /// @return the number of deleted znodes
     public static long delete(Client client, String top, int batch, Omissions omissions) throws InterruptedException {
         SubtreeDeletion deletion = new SubtreeDeletion(client, omissions);
-        MultiPipeline multis =
-                new MultiPipeline(client, MAX_IN_FLIGHT, batch, MultiPipeline.DEFAULT_BYTES, deletion::deleteSingly);
+        MultiPipeline multis = new MultiPipeline(
+                client,
+                MAX_IN_FLIGHT,
+                batch,
+                MultiPipeline.DEFAULT_BYTES,
+                (deletes, ignored) -> deletion.deleteSingly(deletes));
         // A znode that cannot be read can be deleted if it has no children.
         SubtreeWalk walk = new SubtreeWalk(client, top, SubtreeWalk.ALL, new Omissions());
         Deque<Request> parents = new ArrayDeque<>();
@@ -41,6 +45,17 @@ public final class SubtreeDeletion {
         return multis.applied() + deletion.deletedSingly;
     }
 
+    /// Deletes only these znodes, with one request for each.
+    ///
+    /// @param paths parents before their children
+    /// @return the number of deleted znodes
+    public static long deleteSingly(Client client, List<String> paths, Omissions omissions)
+            throws InterruptedException {
+        SubtreeDeletion deletion = new SubtreeDeletion(client, omissions);
+        deletion.deleteSingly(requests(paths));
+        return deletion.deletedSingly;
+    }
+
     /// @param paths parents before their children
     public static List<Request> requests(List<String> paths) {
         return paths.reversed().stream()
@@ -49,7 +64,7 @@ public final class SubtreeDeletion {
     }
 
     /// One failure fails a whole multi.
-    private void deleteSingly(List<Request> deletes, RequestException ignored) throws InterruptedException {
+    private void deleteSingly(List<Request> deletes) throws InterruptedException {
         for (Request delete : deletes) {
             String path = String.valueOf(delete.path());
             try {

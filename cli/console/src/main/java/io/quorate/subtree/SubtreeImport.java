@@ -4,60 +4,66 @@ import io.quorate.client.Client;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.model.Acl;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Creates the znodes of an exported file: call {@link #add} for each, then {@link #finish}, then
-/// {@link #raiseCounter} for each, and in any case {@link #restoreAcls}. Failures are a {@link RequestException}.
+/// Creates the znodes of an exported file: call {@link #check} for each, then {@link #add} for each, then
+/// {@link #flush} and {@link #finish}. Each znode comes directly before its descendants. Failures are a
+/// {@link RequestException}.
 public final class SubtreeImport {
     private final Client client;
     private final String from;
     private final String to;
     private final boolean overwrites;
     private final Pipeline pipeline = new Pipeline();
-    private final TemporaryAcls acls;
+    private final PermissionProbe probe;
+    private final CounterGaps gaps = new CounterGaps();
+    private final NotKept notKept = new NotKept();
     private boolean begun;
 
     /// @param from the top of the subtree in the file
     /// @param to the path that replaces it
     public SubtreeImport(Client client, String from, String to, boolean overwrites) {
         this.client = client;
-        this.acls = new TemporaryAcls(client);
+        this.probe = new PermissionProbe(client, to);
         this.from = from;
         this.to = to;
         this.overwrites = overwrites;
     }
 
-    /// May return before the znode is created. A later call then throws its failure.
+    /// Changes nothing.
     ///
     /// @param next the znode that follows in the file; null after the last
-    public void add(ExportedZnode exported, @Nullable ExportedZnode next) throws InterruptedException {
-        ExportedZnode znode = moved(exported);
+    /// @throws RefusedException if this client could not create the znode's children
+    public void check(ExportedZnode exported, @Nullable ExportedZnode next) throws InterruptedException {
+        String path = ZnodePaths.moved(exported.path(), from, to);
+        if (next != null
+                && ZnodePaths.isWithin(next.path(), exported.path())
+                && !path.equals("/")
+                && !(exported.ifMissing() && exists(path))) {
+            probe.requireCreate(path, exported.aclOfNewZnode());
+        }
+    }
+
+    /// May return before the znode is created. A later call then throws its failure.
+    public void add(ExportedZnode exported) throws InterruptedException {
+        ExportedZnode znode = exported.at(ZnodePaths.moved(exported.path(), from, to));
+        gaps.add(znode);
         if (znode.path().equals("/")) {
+            if (!znode.ifMissing()
+                    && (znode.dataBytes() > 0 || !znode.aclOfNewZnode().equals(Acl.OPEN))) {
+                notKept.add(NotKept.Kind.ROOT, "/");
+            }
             return;
         }
-        completeOutside(znode.path());
-        boolean hasChildren = next != null && ZnodePaths.isWithin(next.path(), exported.path());
-        int needed = znode.counter() >= 0 ? SequenceCounter.PERMISSIONS : hasChildren ? Acl.CREATE : 0;
-        Optional<ExportedZnode> wide = acls.widen(znode, needed, pipeline);
-        if (wide.isPresent()) {
-            // The failure of an earlier request must not hide that this one has succeeded.
-            flush();
+        if (znode.ifMissing() && exists(znode.path())) {
+            return;
         }
-        ExportedZnode sent = wide.orElse(znode);
-        pipeline.send(() -> sent.create(client), sent.requestBytes(), failure -> retry(sent, failure));
-        if (!begun || wide.isPresent()) {
+        pipeline.send(() -> znode.create(client), znode.requestBytes(), failure -> retry(znode, failure));
+        if (!begun) {
             // Nothing else is created unless the first znode succeeds.
             begun = true;
             flush();
         }
-        if (wide.isPresent()) {
-            acls.onWritten(znode);
-        }
-    }
-
-    private ExportedZnode moved(ExportedZnode znode) {
-        return new ExportedZnode(ZnodePaths.moved(znode.path(), from, to), znode.data(), znode.acl(), znode.counter());
     }
 
     /// Waits until all znodes that were added are created.
@@ -65,24 +71,10 @@ public final class SubtreeImport {
         pipeline.finish();
     }
 
-    /// Call this after the last znode.
-    public void finish() throws InterruptedException {
-        flush();
-        completeOutside("/");
-    }
-
-    /// Removes the {@link TemporaryAcls} that a failure has left.
-    public void restoreAcls() throws InterruptedException {
-        acls.restoreAll();
-    }
-
-    /// A counter cannot be raised after the ACL is restored.
-    private void completeOutside(String path) throws InterruptedException {
-        for (ExportedZnode done = acls.latestOutside(path); done != null; done = acls.latestOutside(path)) {
-            flush();
-            SequenceCounter.raise(client, done.path(), done.counter());
-            acls.restoreLatest();
-        }
+    /// Raises the counters, so that new sequential children do not reuse numbers.
+    public NotKept finish() throws InterruptedException {
+        gaps.close(client, Long.MAX_VALUE, notKept);
+        return notKept;
     }
 
     private void retry(ExportedZnode znode, RequestException failure) throws InterruptedException {
@@ -90,30 +82,32 @@ public final class SubtreeImport {
             createParents(znode.path());
             var unused = Client.await(znode.create(client));
         } else if (failure.is(Failure.NODE_EXISTS) && overwrites) {
-            znode.overwrite(client);
+            if (!znode.overwrite(client).equals(znode.aclOfNewZnode())) {
+                notKept.add(NotKept.Kind.OPEN_ACL, znode.path());
+            }
+            if (!znode.type().equals(ZnodeType.PERSISTENT)) {
+                notKept.add(NotKept.Kind.TYPE, znode.path());
+            }
         } else {
             throw failure;
         }
     }
 
-    /// Creates the missing znodes from the top down to the parent of `path`, empty and open to everybody.
+    /// Creates the missing znodes from the top down to the parent of `path`, as if the file listed only their paths.
     private void createParents(String path) throws InterruptedException {
         for (int end = path.indexOf('/', to.length()); end != -1; end = path.indexOf('/', end + 1)) {
             String parent = path.substring(0, end);
-            if (Client.await(client.exists(parent, false)).isEmpty()) {
+            if (!exists(parent)) {
                 Parents.createIfAbsent(client, parent, new byte[0], Acl.OPEN);
+                notKept.add(NotKept.Kind.PARENT, parent);
             }
         }
     }
 
-    /// Increases the counter of a znode, so that new sequential children do not reuse numbers.
-    public void raiseCounter(ExportedZnode znode) throws InterruptedException {
-        String path = moved(znode).path();
-        if (znode.counter() >= 0
-                && (path.equals("/")
-                        || acls.widen(znode, SequenceCounter.PERMISSIONS, pipeline)
-                                .isEmpty())) {
-            SequenceCounter.raise(client, path, znode.counter());
-        }
+    /// A znode that this client may not read exists.
+    private boolean exists(String path) throws InterruptedException {
+        return Calls.awaitUnless(Failure.NO_AUTH, client.exists(path, false))
+                .map(stat -> stat.isPresent())
+                .orElse(true);
     }
 }

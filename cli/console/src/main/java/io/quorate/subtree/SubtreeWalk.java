@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Walks a subtree in sorted order, parents before their children. The walk is not atomic: znodes that are
@@ -30,9 +31,12 @@ public final class SubtreeWalk {
     /// The names of more children are requested only when they are needed.
     private static final int FEW = 500;
 
+    private static final Pattern NUMBERED = Pattern.compile("\\d{10}$");
+
     /// @param depth 0 for the top
     /// @param last whether it is the last of its siblings
-    public record Found(String path, Stat stat, int depth, boolean last) {
+    /// @param hasNumberedChild whether the name of a child ends as that of a sequential znode
+    public record Found(String path, Stat stat, int depth, boolean last, boolean hasNumberedChild) {
         /// False if it is there, but may not be read.
         @SuppressWarnings("ReferenceEquality")
         public boolean isReadable() {
@@ -94,20 +98,26 @@ public final class SubtreeWalk {
                 prefetch = Client.await(siblings.advance());
             } catch (RequestException e) {
                 omissions.add(path, e, "read it");
-                return new Found(path, UNREADABLE, siblings.depth, siblings.isAtEnd());
+                return new Found(path, UNREADABLE, siblings.depth, siblings.isAtEnd(), false);
             }
             Stat stat = prefetch.stat();
             if (stat != null) {
-                if (stat.numChildren() > 0 && siblings.depth < deepest) {
-                    descend(path, prefetch.names(), siblings.depth + 1);
-                }
-                return new Found(path, stat, siblings.depth, siblings.isAtEnd());
+                List<String> children = stat.numChildren() > 0 && siblings.depth < deepest
+                        ? descend(path, prefetch.names(), siblings.depth + 1)
+                        : List.of();
+                return new Found(
+                        path,
+                        stat,
+                        siblings.depth,
+                        siblings.isAtEnd(),
+                        children.stream().anyMatch(NUMBERED.asPredicate()));
             }
         }
         return null;
     }
 
-    private void descend(String path, @Nullable List<String> names, int depth) throws InterruptedException {
+    /// @return the names of the children
+    private List<String> descend(String path, @Nullable List<String> names, int depth) throws InterruptedException {
         List<String> children = names;
         if (children == null) {
             try {
@@ -116,11 +126,12 @@ public final class SubtreeWalk {
                 if (!e.is(Failure.NO_NODE)) {
                     omissions.add(path, e, "list its children");
                 }
-                return;
+                return List.of();
             }
         }
         levels.push(new Siblings(
                 ZnodePath.child(path, ""), children.stream().sorted().toList(), depth));
+        return children;
     }
 
     private final class Siblings {

@@ -5,24 +5,32 @@ import io.quorate.model.Stat;
 import java.util.List;
 
 /// A znode as it was read from a server.
-public record ZnodeCopy(String path, byte[] data, List<Acl> acl, Stat stat) {
+public record ZnodeCopy(ExportedZnode content, Stat stat) {
+    public String path() {
+        return content.path();
+    }
+
+    /// Empty for a null value, which only `content` keeps.
+    public byte[] data() {
+        byte[] data = content.data();
+        return data == null ? new byte[0] : data;
+    }
+
+    public List<Acl> acl() {
+        return content.acl();
+    }
+
     public boolean isEphemeral() {
         return stat.ephemeralOwner() != 0;
     }
 
     /// False for ephemerals and system znodes.
     public boolean isPortable() {
-        return !isEphemeral() && !ZnodePaths.isSystem(path);
+        return !isEphemeral() && !ZnodePaths.isSystem(path());
     }
 
     /// Its content at another path.
     public ExportedZnode at(String to) {
-        int counter = ExportedZnode.counter(stat);
-        return new ExportedZnode(to, data, acl, counter == stat.numChildren() ? -1 : counter);
-    }
-
-    /// What a client needs on a copy of this znode to create its children.
-    public int permissionsToFill() {
-        return stat.numChildren() > 0 ? Acl.CREATE : 0;
+        return content.at(to);
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.subtree;
 
 import io.quorate.client.ZnodePath;
 import io.quorate.model.Acl;
+import io.quorate.protocol.txn.Txn;
 import io.quorate.subtree.FileValue.Field;
 import io.quorate.subtree.Token.Kind;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The meaning of the fields of a znode in a file.
 final class ZnodeFields {
-    static final Set<String> NAMES = Set.of("path", "data", "base64", "acl", "counter");
+    static final Set<String> NAMES =
+            Set.of("path", "data", "base64", "nullData", "acl", "counter", "container", "ttl", "ifMissing");
 
     private static final Pattern BLANKS = Pattern.compile("\\s+");
 
@@ -28,7 +30,9 @@ final class ZnodeFields {
         for (Map.Entry<String, Field> field : znode.fields().entrySet()) {
             if (!NAMES.contains(field.getKey())) {
                 throw new InvalidFileException(
-                        field.getValue().line(), "expected path, data, base64, acl or counter, not " + field.getKey());
+                        field.getValue().line(),
+                        "expected path, data, base64, nullData, acl, counter, container, ttl or ifMissing, not "
+                                + field.getKey());
             }
         }
         FileValue path = given(znode, "path");
@@ -38,7 +42,34 @@ final class ZnodeFields {
         FileValue acl = given(znode, "acl");
         FileValue counter = given(znode, "counter");
         return new ExportedZnode(
-                path(path), data(znode), acl == null ? Acl.OPEN : acl(acl), counter == null ? -1 : counter(counter));
+                path(path),
+                data(znode),
+                acl == null ? List.of() : acl(acl),
+                counter == null ? -1 : (int) number(counter, Integer.MAX_VALUE),
+                type(znode),
+                flag(znode, "ifMissing"));
+    }
+
+    private static ZnodeType type(FileValue znode) throws InvalidFileException {
+        boolean isContainer = flag(znode, "container");
+        FileValue ttl = given(znode, "ttl");
+        if (ttl == null) {
+            return ZnodeType.of(isContainer, 0);
+        }
+        ttl.expect(!isContainer, "container or ttl, not both");
+        long millis = number(ttl, Txn.MAX_TTL_MILLIS);
+        ttl.expect(millis > 0, "a TTL of at least 1 millisecond");
+        return ZnodeType.of(false, millis);
+    }
+
+    private static boolean flag(FileValue znode, String name) throws InvalidFileException {
+        FileValue value = given(znode, name);
+        if (value == null) {
+            return false;
+        }
+        boolean isSet = value.text().equalsIgnoreCase("true");
+        value.expect(isSet || value.text().equalsIgnoreCase("false"), "true or false");
+        return isSet;
     }
 
     /// Programs write `null` for an absent field. A name without any value is returned, and is an
@@ -62,9 +93,13 @@ final class ZnodeFields {
         return path;
     }
 
-    private static byte[] data(FileValue znode) throws InvalidFileException {
+    private static byte @Nullable [] data(FileValue znode) throws InvalidFileException {
         FileValue data = given(znode, "data");
         FileValue base64 = given(znode, "base64");
+        if (flag(znode, "nullData")) {
+            znode.expect(data == null && base64 == null, "data or nullData, not both");
+            return null;
+        }
         if (base64 != null) {
             base64.expect(data == null, "data or base64, not both");
             return decoded(base64);
@@ -108,17 +143,26 @@ final class ZnodeFields {
         List<Acl> acl = new ArrayList<>();
         for (FileValue item : list.items()) {
             Acl entry = AclEntry.parse(text(item, form));
-            item.expect(entry != null, form);
+            if (entry == null) {
+                throw new InvalidFileException(item.line(), "expected " + form);
+            }
+            String problem = AclEntry.hashProblem(entry);
+            if (problem != null) {
+                throw new InvalidFileException(item.line(), problem);
+            }
             acl.add(entry);
         }
         return acl;
     }
 
     /// Leading zeros are those of a sequential name, and do not make the number octal.
-    private static int counter(FileValue value) throws InvalidFileException {
-        String form = "a whole number up to " + Integer.MAX_VALUE;
+    private static long number(FileValue value, long max) throws InvalidFileException {
+        String form = "a whole number up to " + max;
         try {
-            return Integer.parseInt(ZERO_FRACTION.matcher(text(value, form)).replaceFirst(""));
+            long number =
+                    Long.parseLong(ZERO_FRACTION.matcher(text(value, form)).replaceFirst(""));
+            value.expect(number >= Integer.MIN_VALUE && number <= max, form);
+            return number;
         } catch (NumberFormatException ignored) {
             throw new InvalidFileException(value.line(), "expected " + form);
         }

@@ -4,6 +4,7 @@ import io.quorate.client.Client;
 import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.model.Acl;
+import io.quorate.model.Stat;
 import io.quorate.protocol.client.Response;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -97,9 +98,16 @@ public final class ZnodeReader {
         }
         try {
             Response.Data found = Client.await(asked.data());
-            List<Acl> acl =
-                    asked.acl() == null ? List.of() : Client.await(asked.acl()).acl();
-            ZnodeCopy copy = new ZnodeCopy(path, found.data() == null ? new byte[0] : found.data(), acl, found.stat());
+            Response.AclAndStat shown = asked.acl() == null ? null : Client.await(asked.acl());
+            if (shown != null && shown.stat().czxid() != found.stat().czxid()) {
+                // The ACL is that of another znode. This one was deleted meanwhile.
+                return;
+            }
+            List<Acl> acl = shown == null ? List.of() : shown.acl();
+            ZnodeCopy copy = new ZnodeCopy(
+                    new ExportedZnode(
+                            path, found.data(), acl, counter(asked.found(), found.stat()), ZnodeType.PERSISTENT, false),
+                    found.stat());
             if (scope == Scope.COPIES && AclEntry.hidesDigests(acl)) {
                 leaveOut(path);
                 omissions.add(path, "its ACL is only shown to clients that can change it; log in with addauth");
@@ -112,6 +120,13 @@ public final class ZnodeReader {
                 omissions.add(path, e, "read it");
             }
         }
+    }
+
+    /// Negative if the znode has never had a sequential child. A counter that equals the number of children still
+    /// matters otherwise, as a copy lacks the ephemeral children.
+    private static int counter(SubtreeWalk.Found found, Stat stat) {
+        int counter = ExportedZnode.counter(stat);
+        return counter != stat.numChildren() || found.hasNumberedChild() ? counter : -1;
     }
 
     private void leaveOut(String path) {

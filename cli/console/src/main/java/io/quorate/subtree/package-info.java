@@ -10,12 +10,14 @@
 /// path: /app                  what the others are below
 /// znodes:                     parents before their children
 ///   - path: /app/config
-///     data: "text"            or base64
+///     data: "text"            or base64, or nullData: true
 ///     acl: [ "world:anyone:cdrwa" ]
-///     counter: 12             number of its next sequential child, if it is not the number of children
+///     counter: 12             number of its next sequential child
+///     container: true         or ttl, in milliseconds; only the console can export these
 /// ```
 ///
-/// A file need not contain all parents of its znodes: the console can export a selection.
+/// A file need not contain all parents of its znodes. If the console exports a selection, it lists their parents with
+/// `ifMissing: true`, so that they return with their ACLs.
 @NullMarked
 package io.quorate.subtree;
 

@@ -13,6 +13,7 @@ import io.quorate.model.Acl;
 import io.quorate.model.Identity;
 import io.quorate.runtime.Server;
 import io.quorate.runtime.configuration.ConfigReader;
+import io.quorate.tree.Tree;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 final class SubtreeTransferTest {
     private static final String MEGABYTE = "x".repeat(1_000_000);
+    private static final String HASH = "A".repeat(27) + "=";
 
     private static Server server;
     private static int adminPort;
@@ -100,7 +102,7 @@ final class SubtreeTransferTest {
 
     @Test
     void itImportsItsOwnFileWithOddAclsAndNames() throws Exception {
-        List<Acl> acl = List.of(Acl.OPEN.getFirst(), new Acl(1, new Identity("digest", "a\r\nb:c")));
+        List<Acl> acl = List.of(Acl.OPEN.getFirst(), new Acl(1, new Identity("digest", "a\r\nb:" + HASH)));
         create("/odd", new byte[] {-1, 0}, acl);
         create("/odd/counting", "one\ntwo".getBytes(UTF_8), acl);
         create("/odd/gone", new byte[0], acl);
@@ -124,12 +126,10 @@ final class SubtreeTransferTest {
                 .extracting(Acl::letters)
                 .containsExactly("dra");
         // The copy of the top allows no children.
-        assertThat(succeeded("POST", "copy?path=/twin&to=/third", "")).contains("\"count\" : 4");
-        for (String path : List.of("/third", "/third/a")) {
-            assertThat(Client.await(client.getAcl(path)).acl())
-                    .extracting(Acl::letters)
-                    .containsExactly("dra");
-        }
+        assertThat(send("POST", "copy?path=/twin&to=/third", BodyPublishers.noBody())
+                        .body())
+                .contains("the ACL of /twin would not let you create its children");
+        assertThat(Client.await(client.exists("/third", false))).isEmpty();
         assertThat(succeeded("DELETE", "subtree?path=/twin", "")).contains("\"count\" : 4");
         assertThat(Client.await(client.exists("/twin", false))).isEmpty();
     }
@@ -168,20 +168,20 @@ final class SubtreeTransferTest {
     }
 
     @Test
-    void aReadOnlySubtreeIsImportedWithItsCounter() throws Exception {
+    void aProtectedSubtreeIsImportedWithItsCounter() throws Exception {
         succeeded("POST", "import?path=/frozen", """
-                {"path": "/a", "znodes": [{"path": "/a", "acl": ["world:anyone:r"], "counter": 5}, {"path": "/a/b"}]}
+                {"path": "/a", "znodes": [{"path": "/a", "acl": ["world:anyone:cdr"], "counter": 5}, {"path": "/a/b"}]}
                 """);
         assertThat(succeeded("GET", "export?path=/frozen", ""))
-                .contains("[ \"world:anyone:r\" ]", "\"counter\" : 5", "/frozen/b");
+                .contains("[ \"world:anyone:cdr\" ]", "\"counter\" : 5", "/frozen/b");
     }
 
     @Test
     void anAclWithALineEndIsSavedAsItIs() throws Exception {
         create("/acl", new byte[0], Acl.OPEN);
-        succeeded("PUT", "acl?path=/acl", "[\"world:anyone:cdrwa\", \"digest:a\\nb:c:r\"]");
+        succeeded("PUT", "acl?path=/acl", "[\"world:anyone:cdrwa\", \"digest:a\\nb:" + HASH + ":r\"]");
         assertThat(Client.await(client.getAcl("/acl")).acl())
-                .containsExactly(Acl.OPEN.getFirst(), new Acl(1, new Identity("digest", "a\nb:c")));
+                .containsExactly(Acl.OPEN.getFirst(), new Acl(1, new Identity("digest", "a\nb:" + HASH)));
         succeeded("PUT", "acl?path=/acl", "world:anyone:ra\nip:10.0.0.1:r");
         assertThat(Client.await(client.getAcl("/acl")).acl()).hasSize(2);
     }
@@ -240,7 +240,7 @@ final class SubtreeTransferTest {
         Subtree subtree = new Subtree(client, top);
         subtree.budget().add(SubtreeBudget.MAX_BYTES - 1000);
 
-        assertThatThrownBy(subtree::copies).hasMessageEndingWith("Use quorate shell.");
+        assertThatThrownBy(() -> subtree.copies(Tree::initial)).hasMessageEndingWith("Use quorate shell.");
     }
 
     /// The znodes have no data, and the server stores the name of their parent once.

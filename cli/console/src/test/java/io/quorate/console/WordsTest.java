@@ -57,6 +57,26 @@ final class WordsTest {
         assertThat(words(tables)).allMatch(word -> isUsed(word, sources));
     }
 
+    /// The pages recognise these sentences by their wording.
+    @Test
+    void theServerStillSaysEverySentenceWithValues() {
+        String sources = Stream.of(
+                        Path.of("src/main/java"),
+                        ADMIN.resolve("io/quorate/runtime/rules"),
+                        Path.of("../../client/src/main/java/io/quorate/client/ZnodePath.java"))
+                .map(root -> read(root, ".java"))
+                .collect(Collectors.joining())
+                .replaceAll("\"\\s*\\+\\s*\"", "")
+                .replace("\\\"", "\"");
+        List<String> parts = words(read(PAGES.resolve("words/inputs.js"))).stream()
+                .flatMap(sentence -> Stream.of(sentence.split("\\{\\w+}")))
+                .toList();
+        assertThat(parts)
+                .isNotEmpty()
+                .filteredOn(part -> !sources.contains(part))
+                .isEmpty();
+    }
+
     private static boolean isUsed(String word, String sources) {
         return sources.contains("'" + word + "'")
                 || sources.contains('"' + word + '"')

@@ -1,6 +1,7 @@
 package io.quorate.storage.inspection;
 
 import io.quorate.model.Acl;
+import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param after the new data; null if there is none
 /// @param acl the new ACL; null if it does not change
 /// @param detail additional text for the user; may be empty
+/// @param creation the txn, if it creates the znode
 public record ZnodeChange(
         TxnHeader header,
         String path,
@@ -19,7 +21,20 @@ public record ZnodeChange(
         byte @Nullable [] before,
         byte @Nullable [] after,
         @Nullable List<Acl> acl,
-        String detail) {
+        String detail,
+        Txn.@Nullable Create creation) {
+    /// Without a txn that creates the znode.
+    public ZnodeChange(
+            TxnHeader header,
+            String path,
+            Kind kind,
+            byte @Nullable [] before,
+            byte @Nullable [] after,
+            @Nullable List<Acl> acl,
+            String detail) {
+        this(header, path, kind, before, after, acl, detail, null);
+    }
+
     public enum Kind {
         CREATED,
         DATA_CHANGED,

@@ -57,8 +57,7 @@ public final class ZnodeChangeReader implements SnapshotSink {
     private void add(TxnHeader header, Txn txn) {
         switch (txn) {
             case Txn.ZnodeTxn other when !filter.test(other.path()) -> {}
-            case Txn.Create create ->
-                emit(header, create.path(), Kind.CREATED, create.data(), create.acl(), lifetime(create));
+            case Txn.Create create -> emitCreation(header, create);
             case Txn.Delete(var ignored, String path) -> emit(header, path, Kind.DELETED, null, null, "");
             case Txn.SetData(var ignored, String path, byte[] after, int version) ->
                 emit(header, path, Kind.DATA_CHANGED, after, null, "version " + version);
@@ -81,6 +80,13 @@ public final class ZnodeChangeReader implements SnapshotSink {
             case Txn.CreateSession ignored -> {}
             case Txn.Failed ignored -> {}
         }
+    }
+
+    private void emitCreation(TxnHeader header, Txn.Create create) {
+        String path = create.path();
+        consumer.accept(new ZnodeChange(
+                header, path, Kind.CREATED, data.get(path), create.data(), create.acl(), lifetime(create), create));
+        updateData(path, create.data());
     }
 
     private static String lifetime(Txn.Create create) {

@@ -8,10 +8,13 @@ import io.quorate.command.CommandException;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.Command;
 import io.quorate.shell.session.ShellSession;
+import io.quorate.subtree.CounterGaps;
 import io.quorate.subtree.ExportedZnode;
 import io.quorate.subtree.MultiPipeline;
+import io.quorate.subtree.NotKept;
 import io.quorate.subtree.Omissions;
 import io.quorate.subtree.Pipeline;
+import io.quorate.subtree.Quotas;
 import io.quorate.subtree.SubtreeDeletion;
 import io.quorate.subtree.ZnodeCopy;
 import io.quorate.subtree.ZnodePaths;
@@ -84,7 +87,7 @@ final class DifferenceCommands {
         if (ours == null) {
             return "+ @";
         }
-        boolean data = !Arrays.equals(ours.data(), theirs.data());
+        boolean data = !Arrays.equals(ours.content().data(), theirs.content().data());
         boolean acl = !ours.acl().equals(theirs.acl());
         return data || acl
                 ? "~ @ (" + (data ? "data" : "") + (data && acl ? ", " : "") + (acl ? "ACL" : "") + ")"
@@ -105,15 +108,16 @@ final class DifferenceCommands {
                 return;
             }
             Mirroring mirroring = new Mirroring(from, to, shell.omissions());
-            mirroring.run();
-            new Output(shell)
-                    .done(
-                            "Created " + mirroring.created + ", changed " + mirroring.changed + ", deleted "
-                                    + mirroring.deleted,
-                            new Fields()
-                                    .with("created", mirroring.created)
-                                    .with("changed", mirroring.changed)
-                                    .with("deleted", mirroring.deleted));
+            NotKept notKept = mirroring.run();
+            CopyCommands.report(
+                    shell,
+                    "Created " + mirroring.created + ", changed " + mirroring.changed + ", deleted "
+                            + mirroring.deleted,
+                    new Fields()
+                            .with("created", mirroring.created)
+                            .with("changed", mirroring.changed)
+                            .with("deleted", mirroring.deleted),
+                    CopyCommands.withTypes(notKept));
         }
     }
 
@@ -132,7 +136,10 @@ final class DifferenceCommands {
             this.omissions = omissions;
         }
 
-        void run() throws InterruptedException {
+        NotKept run() throws InterruptedException {
+            NotKept notKept = new NotKept();
+            notKept.addQuotas(Quotas.within(from.client(), from.path()));
+            CounterGaps gaps = new CounterGaps();
             createTop();
             Comparison comparison = new Comparison(from, to, omissions);
             String gone = null;
@@ -140,6 +147,9 @@ final class DifferenceCommands {
                 ZnodeCopy source = pair.left();
                 ZnodeCopy target = pair.right();
                 String path = ZnodePaths.moved(pair.below(), "/", to.path());
+                if (source != null) {
+                    gaps.add(source.at(path));
+                }
                 if (source != null && target == null) {
                     created++;
                     ExportedZnode copy = source.at(path);
@@ -153,6 +163,8 @@ final class DifferenceCommands {
                 }
             }
             pipeline.finish();
+            gaps.close(to.client(), CounterGaps.MAX_FOR_COPY, notKept);
+            return notKept;
         }
 
         private void createTop() throws InterruptedException {
@@ -180,7 +192,7 @@ final class DifferenceCommands {
                 return;
             }
             try {
-                source.at(path).overwrite(to.client());
+                var unused = source.at(path).overwrite(to.client());
             } catch (RequestException e) {
                 omissions.add(path, e, "change it");
             }

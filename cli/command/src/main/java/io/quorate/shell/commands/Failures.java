@@ -11,7 +11,7 @@ import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.ExitCode;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.Omissions;
-import io.quorate.subtree.TemporaryAcls;
+import io.quorate.subtree.RefusedException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
@@ -79,8 +79,8 @@ final class Failures {
                         shell);
             }
             return e.exitCode();
-        } catch (TemporaryAcls.NotRestoredException e) {
-            print("ACL_NOT_RESTORED", null, String.valueOf(e.getMessage()), shell);
+        } catch (RefusedException e) {
+            print("FAILED", null, String.valueOf(e.getMessage()), shell);
             return ExitCode.FAILED;
         } catch (RequestException e) {
             Failure failure = e.failure();

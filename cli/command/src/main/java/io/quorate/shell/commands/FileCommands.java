@@ -3,6 +3,7 @@ package io.quorate.shell.commands;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.admin.Fields;
+import io.quorate.command.CommandException;
 import io.quorate.command.TerminalWriter;
 import io.quorate.shell.commands.CopyCommands.Counts;
 import io.quorate.shell.session.Arguments;
@@ -10,6 +11,8 @@ import io.quorate.shell.session.Command;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.ExportFormat;
 import io.quorate.subtree.ExportWriter;
+import io.quorate.subtree.NotKept;
+import io.quorate.subtree.Quotas;
 import io.quorate.subtree.ZnodeCopy;
 import io.quorate.subtree.ZnodeReader;
 import java.io.IOException;
@@ -17,6 +20,7 @@ import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
@@ -41,6 +45,8 @@ final class FileCommands {
     private static void export(Arguments arguments, ShellSession shell) throws InterruptedException {
         String path = arguments.path(0);
         String file = arguments.wordOrNull(1);
+        NotKept notKept = new NotKept();
+        notKept.addQuotas(Quotas.within(shell.client(), path));
         Counts exported;
         try {
             if (file == null) {
@@ -49,20 +55,23 @@ final class FileCommands {
             } else {
                 exported = writeFile(path, Path.of(file), shell);
             }
+        } catch (NoSuchFileException e) {
+            throw new CommandException("Cannot write " + file + ": its directory does not exist");
         } catch (IOException e) {
             throw Failures.ofFile("write", String.valueOf(file), e);
         }
-        Output output = new Output(shell);
         String text = "Exported " + exported.text();
         if (file == null) {
-            output.note(text);
+            new Output(shell).note(CopyCommands.text(text, CopyCommands.withTypes(notKept)));
         } else {
-            output.done(
+            CopyCommands.report(
+                    shell,
                     text,
                     new Fields()
                             .with("file", file)
                             .with("exported", exported.znodes())
-                            .with("ephemerals", exported.ephemerals()));
+                            .with("ephemerals", exported.ephemerals()),
+                    CopyCommands.withTypes(notKept));
         }
     }
 
@@ -75,11 +84,12 @@ final class FileCommands {
         return shell.printsJson() ? out : out.useDefaultPrettyPrinter();
     }
 
-    /// An existing file is replaced only by a complete one.
+    /// An existing file is replaced only by a complete one. Only its owner can read the new file, as it holds protected
+    /// znodes too.
     private static Counts writeFile(String path, Path file, ShellSession shell)
             throws IOException, InterruptedException {
         boolean replaces = !Files.exists(file) || Files.isRegularFile(file);
-        Path part = replaces ? file.resolveSibling(file.getFileName() + ".part") : file;
+        Path part = replaces ? Files.createTempFile(file.toAbsolutePath().getParent(), "export-", ".part") : file;
         Counts exported;
         try (OutputStream out = Files.newOutputStream(part)) {
             JsonGenerator generator =
@@ -101,17 +111,17 @@ final class FileCommands {
             throws IOException, InterruptedException {
         long znodes = 0;
         long ephemerals = 0;
-        try (ExportWriter writer = new ExportWriter(out, path)) {
-            ZnodeReader reader = new ZnodeReader(shell.client(), path, ZnodeReader.Scope.COPIES, shell.omissions());
-            for (ZnodeCopy znode = reader.next(); znode != null; znode = reader.next()) {
-                if (znode.isEphemeral()) {
-                    ephemerals++;
-                } else if (znode.isPortable()) {
-                    writer.write(znode);
-                    znodes++;
-                }
+        ZnodeReader reader = new ZnodeReader(shell.client(), path, ZnodeReader.Scope.COPIES, shell.omissions());
+        ExportWriter writer = new ExportWriter(out, path);
+        for (ZnodeCopy znode = reader.next(); znode != null; znode = reader.next()) {
+            if (znode.isEphemeral()) {
+                ephemerals++;
+            } else if (znode.isPortable()) {
+                writer.write(znode);
+                znodes++;
             }
         }
+        writer.finish();
         return new Counts(znodes, ephemerals);
     }
 }

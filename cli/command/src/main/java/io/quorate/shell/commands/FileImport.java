@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +41,7 @@ final class FileImport {
     /// The znodes of the current reading.
     private final AtomicLong visited = new AtomicLong();
 
-    private boolean hasCounters;
+    private boolean hasAcls;
     private boolean isSorted = true;
 
     private FileImport(Arguments arguments, ShellSession shell, Progress progress) {
@@ -85,7 +86,7 @@ final class FileImport {
         progress.show(() -> "Checking the file: %,d znodes".formatted(visited.get()));
         ImportCheck check = new ImportCheck(shell.client());
         String from = read(file, (listed, next) -> {
-            hasCounters |= listed.znode().counter() >= 0;
+            hasAcls |= !listed.znode().acl().isEmpty();
             isSorted &= next == null || ZnodePaths.compare(listed.path(), next.path()) < 0;
             check.add(listed);
         });
@@ -106,27 +107,28 @@ final class FileImport {
 
     private void create(Ordered znodes, long total, String from, String to) throws IOException, InterruptedException {
         SubtreeImport run = new SubtreeImport(shell.client(), from, to, arguments.has("f"));
+        if (hasAcls) {
+            show("Checking the ACLs", total);
+            znodes.forEach((listed, next) -> run.check(listed.znode(), next == null ? null : next.znode()));
+        }
         show("Importing", total);
         try {
-            znodes.forEach((listed, next) -> run.add(listed.znode(), next == null ? null : next.znode()));
-            run.finish();
+            znodes.forEach((listed, next) -> run.add(listed.znode()));
+            run.flush();
         } catch (RequestException e) {
-            if (e.is(Failure.NO_NODE)) {
-                throw Failures.explained("The parent of " + to + " does not exist. Create it first.", e);
+            if (e.is(Failure.NO_NODE) && to.equals(e.path())) {
+                throw CopyCommands.missingParent(new ZnodeLocation(shell.client(), null, to), e);
             }
             throw e.is(Failure.NODE_EXISTS) ? CopyCommands.existsAlready(e) : e;
-        } finally {
-            run.restoreAcls();
         }
-        if (hasCounters) {
-            show("Restoring sequence numbers", total);
-            znodes.forEach((listed, next) -> run.raiseCounter(listed.znode()));
-        }
+        progress.show(() -> "Restoring sequence numbers");
+        List<String> differences = run.finish().sentences();
         progress.hide();
-        new Output(shell)
-                .done(
-                        "Imported " + total + " znodes below " + to,
-                        new Fields().with("path", to).with("imported", total));
+        CopyCommands.report(
+                shell,
+                "Imported " + total + " znodes below " + to,
+                new Fields().with("path", to).with("imported", total),
+                differences);
     }
 
     private void show(String step, long total) {

@@ -5,6 +5,7 @@ import io.quorate.model.Identity;
 import io.quorate.subtree.ExportedZnode;
 import io.quorate.subtree.ListedZnode;
 import io.quorate.subtree.ZnodePaths;
+import io.quorate.subtree.ZnodeType;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -36,7 +37,11 @@ final class SortedZnodes implements Closeable {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(bytes);
         ExportedZnode znode = listed.znode();
-        write(znode.data(), out);
+        byte[] data = znode.data();
+        out.writeBoolean(data == null);
+        if (data != null) {
+            write(data, out);
+        }
         out.writeInt(znode.acl().size());
         for (Acl entry : znode.acl()) {
             out.writeInt(entry.permissions());
@@ -44,6 +49,9 @@ final class SortedZnodes implements Closeable {
             write(entry.identity().id().getBytes(StandardCharsets.UTF_8), out);
         }
         out.writeInt(znode.counter());
+        out.writeBoolean(znode.type().equals(ZnodeType.CONTAINER));
+        out.writeLong(znode.type().ttlMillis());
+        out.writeBoolean(znode.ifMissing());
         places.add(new Place(listed.path(), listed.line(), content.getFilePointer(), bytes.size()));
         content.write(bytes.toByteArray());
     }
@@ -70,12 +78,15 @@ final class SortedZnodes implements Closeable {
         content.seek(place.offset());
         content.readFully(bytes);
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
-        byte[] data = read(in);
+        byte[] data = in.readBoolean() ? null : read(in);
         List<Acl> acl = new ArrayList<>();
         for (int left = in.readInt(); left > 0; left--) {
             acl.add(new Acl(in.readInt(), new Identity(readText(in), readText(in))));
         }
-        return new ListedZnode(new ExportedZnode(place.path(), data, acl, in.readInt()), place.line());
+        int counter = in.readInt();
+        ZnodeType type = ZnodeType.of(in.readBoolean(), in.readLong());
+        return new ListedZnode(
+                new ExportedZnode(place.path(), data, acl, counter, type, in.readBoolean()), place.line());
     }
 
     private static void write(byte[] bytes, DataOutputStream out) throws IOException {

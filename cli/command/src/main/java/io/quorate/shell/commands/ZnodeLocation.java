@@ -1,12 +1,16 @@
 package io.quorate.shell.commands;
 
 import io.quorate.client.Client;
+import io.quorate.client.CreateMode;
+import io.quorate.client.RequestException;
 import io.quorate.command.CommandException;
+import io.quorate.model.Acl;
 import io.quorate.model.Stat;
 import io.quorate.shell.session.Arguments;
 import io.quorate.shell.session.ShellSession;
 import io.quorate.subtree.ZnodePaths;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +52,8 @@ record ZnodeLocation(Client client, @Nullable String servers, String path) imple
     boolean contains(ZnodeLocation other) throws InterruptedException {
         String here = client.chroot().outward(path);
         String there = other.client.chroot().outward(other.path);
-        return ZnodePaths.isWithin(there, here) && (client == other.client || shares(here, other));
+        return ZnodePaths.isWithin(there, here)
+                && (client == other.client || (shares(here, other) && seesWritesOf(other)));
     }
 
     /// Whether the other ensemble has the same znode, created by the same txn. No txn creates the root, so one
@@ -68,6 +73,22 @@ record ZnodeLocation(Client client, @Nullable String servers, String path) imple
                 && there.isPresent()
                 && here.get().czxid() == there.get().czxid()
                 && here.get().ctime() == there.get().ctime();
+    }
+
+    /// An ensemble that was restored from a backup has the same znodes too. True if that cannot be tried.
+    private boolean seesWritesOf(ZnodeLocation other) throws InterruptedException {
+        Client writer = other.client.unrooted();
+        String probe = "/zookeeper/copy-check-" + UUID.randomUUID();
+        try {
+            var unused = Client.await(writer.create(probe, null, Acl.READ_ONLY, CreateMode.EPHEMERAL, 0));
+            Client.await(client.unrooted().sync(probe));
+            boolean isSeen =
+                    Client.await(client.unrooted().exists(probe, false)).isPresent();
+            Client.await(writer.delete(probe, Client.ANY_VERSION));
+            return isSeen;
+        } catch (RequestException ignored) {
+            return true;
+        }
     }
 
     /// As typed.

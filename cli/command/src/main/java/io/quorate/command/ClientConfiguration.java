@@ -168,7 +168,7 @@ public final class ClientConfiguration {
     }
 
     public boolean usesTls() {
-        return Boolean.parseBoolean(properties.getProperty(SECURE, "false").strip());
+        return PropertyFlag.read(properties, SECURE, false);
     }
 
     private @Nullable Tls tls() {

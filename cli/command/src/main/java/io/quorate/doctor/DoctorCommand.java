@@ -85,7 +85,8 @@ public final class DoctorCommand extends Subcommand {
         }
         check();
         // A repair, or a check of files before a start, needs no running server.
-        boolean asksServers = ensemble.namesServers() || (!namesFiles && !repair);
+        boolean asksServers = ensemble.namesServers()
+                || (!namesFiles && !repair && ensemble.target().hasAddress());
         Discovery found = asksServers ? Discovery.of(ensemble.target()) : new Discovery(List.of(), null);
         List<ServerAddress> addresses = found.withinReach().addresses();
         Doctor doctor = doctor(addresses);

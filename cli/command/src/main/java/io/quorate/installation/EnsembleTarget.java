@@ -76,12 +76,23 @@ public record EnsembleTarget(
 
     /// The connect string as it was given, or the address of the configured server.
     public String text() {
+        if (servers != null) {
+            return servers;
+        }
+        ConfiguredServer server = configured().orElse(null);
+        if (server == null) {
+            return usualServer();
+        }
+        return addressOf(server)
+                .orElseThrow(() -> new CommandException("Cannot use " + server.name() + ": "
+                        + server.configError().orElse("it names no client port")))
+                .toString();
+    }
+
+    /// False if the configuration that decides has no client port.
+    public boolean hasAddress() {
         return servers != null
-                ? servers
-                : configured()
-                        .flatMap(this::addressOf)
-                        .map(ServerAddress::toString)
-                        .orElseGet(EnsembleTarget::usualServer);
+                || configured().map(server -> addressOf(server).isPresent()).orElse(true);
     }
 
     /// Only without an installation: a server at the default address may be another's, and would get its login.
@@ -134,7 +145,6 @@ public record EnsembleTarget(
         if (port.matches("[1-9]\\d{0,4}")) {
             return Optional.of(LocalConfigs.address(host.replaceAll("[\\[\\]]", ""), Integer.parseInt(port)));
         }
-        throw new CommandException(
-                "Cannot use " + server.name() + ": " + server.configError().orElse("it names no client port"));
+        return Optional.empty();
     }
 }

@@ -236,6 +236,13 @@ final class TypedInputTest {
     }
 
     @Test
+    void anUnclearSwitchForTlsSendsNoPassword() throws Exception {
+        Path file = Files.writeString(directory.resolve("tls"), "zookeeper.client.secure=yes\nquorate.auth=a:b");
+        assertThat(run("--client-configuration", file.toString(), "whoami").err())
+                .contains("expected true or false");
+    }
+
+    @Test
     void aFileOfOperationsIsReadInItsEncodingOrRefused() throws Exception {
         Path file = Files.writeString(directory.resolve("txn"), "create /file grün", ISO_8859_1);
         assertThat(run("txn", "-f", file.toString()).err()).contains("is not valid UTF-8");

@@ -171,6 +171,9 @@ final class OneAddressTest extends OnTestbed {
             assertAll(
                     check(new Row("shell create /a x auth::ra", ""), way),
                     check(new Row("lock --no-wait /lock -- echo alone", "alone"), way));
+            Files.writeString(conf.resolve("zoo.cfg"), "dataDir=" + own.dataDirectory() + "\n");
+            assertThat(way.command().apply("shell", List.of("ls")).run().err()).contains("it names no client port");
+            assertThat(way.command().apply("doctor", List.of()).run().out()).contains("clientPort is not set");
             assertThat(other.accept()).as("a connection to the default address").isNull();
         }
         try (StockClient client = StockClient.connect(own.address(), StockClient.SESSION_TIMEOUT_MILLIS)) {

@@ -89,7 +89,7 @@ public record ConfigurationCheck(ConfiguredServer configured, Findings findings)
     private void safety() {
         if (configured.setting("dataDir", "").matches("/tmp/zookeeper\\d*(/.*)?")) {
             file().warning(
-                            "dataDir is in /tmp, as in the sample configuration. A reboot or a cleanup job can delete all znodes.",
+                            "dataDir is in /tmp. A reboot or a cleanup job can delete all znodes.",
                             "Stop the server, move the directory to a place such as /var/lib/quorate, and change dataDir.");
         }
         if (configured.config() == null

@@ -1,6 +1,6 @@
 package io.quorate.init;
 
-import static io.quorate.command.ShellWord.quoted;
+import static io.quorate.model.ShellWord.quoted;
 import static io.quorate.runtime.configuration.ConfigText.escaped;
 
 import io.quorate.command.ClientConfiguration;

@@ -1,10 +1,10 @@
 package io.quorate.init;
 
-import static io.quorate.command.ShellWord.quoted;
 import static io.quorate.init.EnsembleDirectory.CLIENTS;
 import static io.quorate.init.EnsembleDirectory.CONFIG;
 import static io.quorate.init.EnsembleDirectory.HOSTS;
 import static io.quorate.init.EnsembleDirectory.OPERATOR;
+import static io.quorate.model.ShellWord.quoted;
 
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.Sentences;

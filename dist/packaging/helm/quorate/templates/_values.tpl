@@ -172,6 +172,8 @@
     {{- if not $auth.existingSecret }}{{ $_ := set $passwords $entry (get $auth $password | required (print $needs $password " or existingSecret.")) }}{{ end }}
   {{- end }}
 {{- end }}
+{{- /* A mounted secret is never meant for a later restart. */}}
+{{- if $v.tls.quorum.enabled }}{{ $_ := set $keys "sslQuorumReloadCertFiles" true }}{{ end }}
 {{- if $v.auth.client.enabled }}{{ $_ := set $keys "sessionRequireClientSASLAuth" true }}{{ end }}
 {{- if $v.auth.quorum.enabled }}
   {{- range list "enable" "learnerRequire" "serverRequire" }}{{ $_ := set $keys (print "quorum.auth." . "Sasl") true }}{{ end }}

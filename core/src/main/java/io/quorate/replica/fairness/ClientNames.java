@@ -37,7 +37,11 @@ public final class ClientNames {
     public static String of(List<Identity> identities, AuthSettings auth) {
         Identity identity = identityOf(identities);
         String name = ControlCharacters.escape(identity.scheme() + ":" + auth.userName(identity));
-        return name.length() <= MAX_CHARS ? name : name.substring(0, MAX_CHARS);
+        if (name.length() <= MAX_CHARS) {
+            return name;
+        }
+        // Half a surrogate pair is written as `?`, so different names would give the same label in the metrics.
+        return name.substring(0, Character.isLowSurrogate(name.charAt(MAX_CHARS)) ? MAX_CHARS - 1 : MAX_CHARS);
     }
 
     /// The names whose rules apply. Any client can invent a digest login, so that does not hide a verified one.

@@ -1,5 +1,6 @@
 // Why a request has failed, in the language of the reader.
 
+import { translated } from './inputs.js';
 import { t } from './words.js';
 
 const ABORTED = new Set(['AbortError', 'TimeoutError']);
@@ -17,5 +18,5 @@ export function explain(error) {
   if (error.failure === 'LEADER_NOT_CHANGED') {
     return t('Cannot change the leader: {reason}.', { reason: t(error.values.reason) });
   }
-  return t(error.message);
+  return translated(error.message);
 }

@@ -18,11 +18,7 @@ async function submit(event, draw, refresh) {
   try {
     // Signing in first would let a refresh remove the form, with what was typed.
     const { known } = await checkUser(user, password);
-    if (known === 'other password') {
-      outcome = () => t('Wrong password for {user}.', { user });
-    } else {
-      signIn(user, password);
-    }
+    signIn(user, password);
     if (known === 'unknown') {
       outcome = () => t('Signed in, but no znode names this user with this password in its ACL.');
     }
@@ -68,7 +64,7 @@ export const signing = (draw, refresh) => html`
           <button>${t('Sign in')}</button>
         </form>`}
       <p class=${signedInAs() ? 'hint' : 'wrong'} role="status">${outcome()}</p>
-      <p class="hint">${t('For znodes with an ACL: the user and password of addauth digest, or of SASL if the server requires it.')}</p>
+      <p class="hint">${t('For znodes with an ACL: the user and password of addauth digest, or of SASL.')}</p>
       <p class="hint">${t('To see sessions and logins, and to operate the ensemble:')}
         <a href="./?token=${location.hash}">${t('Enter the token')}</a></p>
     </div>

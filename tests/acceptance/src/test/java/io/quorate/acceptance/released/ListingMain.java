@@ -11,7 +11,7 @@ import java.util.TreeSet;
 ///
 ///     api JAR...
 ///     json SOURCE < TEXT
-///     server QUESTIONS CLIENT_PORT ADMIN_PORT
+///     server QUESTIONS CLIENT_PORT ADMIN_PORT TOKEN
 ///     commands QUESTIONS CLIENT_PORT HOME DIRECTORY
 ///     exits QUESTIONS CLIENT_PORT HOME DIRECTORY
 final class ListingMain {
@@ -33,7 +33,7 @@ final class ListingMain {
         Queries queries = new Queries(Path.of(words.get(1)));
         int clientPort = Integer.parseInt(words.get(2));
         if (kind.equals("server")) {
-            return new ServerListing(clientPort, Integer.parseInt(words.get(3)), queries).ask();
+            return new ServerListing(clientPort, Integer.parseInt(words.get(3)), words.get(4), queries).ask();
         }
         var commands = new CommandListing(
                 Path.of(words.get(3)),

@@ -174,6 +174,7 @@ final class ListingsTest {
         release.lines("server.txt").forEach(line -> lines.add(line.split(" ", 2)[1]));
         lines.addAll(release.lines("invocations.txt"));
         lines.addAll(release.lines("exits.txt"));
+        lines.addAll(release.lines("settings.txt"));
         return lines;
     }
 }

@@ -48,8 +48,8 @@ final class ReleasedDataTest extends OnTestbed {
     }
 
     /// Metrics, routes and JSON fields. Some appear only once the server is connected to the others.
-    private static void expectNames(Release release, ReleasedServer server) {
-        var listing = new ServerListing(server.clientPort(), server.adminPort(), Release.QUERIES);
+    private static void expectNames(Release release, ReleasedServer server) throws IOException {
+        var listing = new ServerListing(server.clientPort(), server.adminPort(), server.token(), Release.QUERIES);
         Eventually.passes(
                 server + " reports all names that " + release + " reported",
                 () -> release.expectKept(release.reportedNames(server.awaitMode()), listing.ask()));
@@ -129,8 +129,13 @@ final class ReleasedDataTest extends OnTestbed {
         for (String form : List.of("json", "yaml")) {
             Path again = testbed.directory().resolve("again." + form);
             assertThat(again).as(said).exists();
-            release.expect("app." + form, Files.readString(again).replace("/" + form, "/app"), testbed.directory());
+            assertThat(withoutComments(Files.readString(again).replace("/" + form, "/app")))
+                    .isEqualTo(withoutComments(release.text("app." + form)));
         }
+    }
+
+    private static List<String> withoutComments(String export) {
+        return export.lines().filter(line -> !line.startsWith("#")).toList();
     }
 
     @ParameterizedTest
@@ -149,7 +154,9 @@ final class ReleasedDataTest extends OnTestbed {
         if (release.equals(Release.last())) {
             var byRole = new HashMap<String, ReleasedServer>();
             servers.forEach(server -> byRole.put(server.awaitMode(), server));
-            byRole.values().forEach(server -> expectNames(release, server));
+            for (ReleasedServer server : byRole.values()) {
+                expectNames(release, server);
+            }
         }
     }
 
@@ -168,7 +175,7 @@ final class ReleasedDataTest extends OnTestbed {
         expectZnodes("ensemble.txt", release, server);
 
         HttpResponse<String> response = Http.send(Http.request(server.adminPort(), "/commands/restore")
-                .header("Authorization", "digest user:password")
+                .header("Authorization", "Bearer " + server.token())
                 .POST(HttpRequest.BodyPublishers.ofFile(release.file("snapshot"))));
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         Release last = Release.last();

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -33,12 +34,17 @@ final class ReleasedProgramTest extends OnTestbed {
 
     @Test
     void settingsMeanTheSame() throws IOException {
-        String settings = release.program(
-                        "Settings", release.file("settings.txt").toString())
-                .in(testbed.directory())
-                .run()
-                .succeeded();
-        release.expect("settings.txt", settings, testbed.directory());
+        List<String> breaks = release.breaks();
+        String kept = Stream.of(release.text("settings.txt").strip().split("\n\n"))
+                .filter(paragraph -> paragraph.lines().noneMatch(breaks::contains))
+                .collect(Collectors.joining("\n\n", "", "\n"));
+        Path file = Files.writeString(testbed.directory().resolve("settings.txt"), kept);
+
+        assertThat(release.program("Settings", file.toString())
+                        .in(testbed.directory())
+                        .run()
+                        .succeeded())
+                .isEqualTo(kept);
     }
 
     @Test

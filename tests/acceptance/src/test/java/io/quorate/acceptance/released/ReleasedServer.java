@@ -2,7 +2,6 @@ package io.quorate.acceptance.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.Http;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import io.quorate.harness.Ports;
@@ -80,8 +79,8 @@ record ReleasedServer(Path directory, int clientPort, int adminPort, Process pro
         return "127.0.0.1:" + clientPort;
     }
 
-    String page(String path) throws IOException {
-        return Http.page(adminPort, path);
+    String token() throws IOException {
+        return Files.readString(directory.resolve("data/admin.token")).strip();
     }
 
     /// Blocks until it serves clients; returns its role.

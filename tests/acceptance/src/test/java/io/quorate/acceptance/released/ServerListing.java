@@ -38,10 +38,12 @@ final class ServerListing {
 
     private final int clientPort;
     private final int adminPort;
+    private final String token;
     private final Queries queries;
     private final SortedSet<String> lines = new TreeSet<>();
 
-    ServerListing(int clientPort, int adminPort, Queries queries) {
+    ServerListing(int clientPort, int adminPort, String token, Queries queries) {
+        this.token = token;
         this.clientPort = clientPort;
         this.adminPort = adminPort;
         this.queries = queries;
@@ -129,6 +131,7 @@ final class ServerListing {
         return http.send(
                 HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + adminPort + parts[1]))
                         .header("Authorization", "digest user:password")
+                        .header("Cookie", "quorate-token=" + token)
                         .header("X-Quorate-Console", "1")
                         .method(
                                 parts[0],

@@ -30,6 +30,10 @@ final class BytesInFlight {
         limit = MAX_STEP * minBytes;
     }
 
+    long bytes() {
+        return bytes;
+    }
+
     boolean hasRoom() {
         return bytes < limit;
     }

@@ -8,8 +8,11 @@ import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.Stat;
 import io.quorate.model.Zxid;
+import io.quorate.operation.AclGrowth;
 import io.quorate.operation.Caller;
+import io.quorate.operation.Growth;
 import io.quorate.operation.Operations;
+import io.quorate.operation.RequestSize;
 import io.quorate.operation.WriteContext;
 import io.quorate.operation.WriteWarnings;
 import io.quorate.protocol.client.Request;
@@ -39,6 +42,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Turns writes into txns with the zxids of the leader's epoch, and proposes them.
 final class Proposer {
+    /// About 40 logins.
+    private static final int USUAL_ACL_GROWTH_BYTES = 2048;
 
     private final Settings settings;
     private final Supplier<Settings> reloaded;
@@ -200,6 +205,11 @@ final class Proposer {
         if (request instanceof Request.Reconfig reconfig) {
             return reconfiguration.prepare(reconfig, caller, writeContext, nextZxid, responsiveFollowers());
         }
+        if (proposals.window().bytes().bytes() > settings.maxBacklogBytes() && growsMuch(write)) {
+            outbox.warn("Refused a write: the client's logins make its txn much larger than its request, and too"
+                    + " many txns are uncommitted. Use fewer logins, or fewer writes in flight with the ACL auth");
+            return new Txn.Failed(Growth.ERROR);
+        }
         Txn txn = Operations.prepare(request, caller, writeContext);
         if (txn instanceof Txn.Failed(ErrorCode error)
                 && error == ErrorCode.MARSHALLING_ERROR
@@ -209,6 +219,12 @@ final class Proposer {
                     write.session(), writeContext.maxTxnBytes(), peerTxnLimits.limitingServer()));
         }
         return txn;
+    }
+
+    /// The limits on requests in flight count the requests' sizes, so they do not bound the txns of such writes.
+    private boolean growsMuch(PeerMessage.Forward write) {
+        return AclGrowth.bytesOf(write.request(), write.identities(), settings.auth())
+                > USUAL_ACL_GROWTH_BYTES + RequestSize.upperBound(write.request());
     }
 
     /// The synchronized followers that sent a packet within the last tick; they are pinged twice per tick. A

@@ -126,13 +126,13 @@ record ServerAssembly(
         ShutdownSequence web = new ShutdownSequence();
         shutdown.add(web::stop);
         ReadinessLog readiness = new ReadinessLog(config.membership());
-        AdminPorts.open(
+        credentials.add(AdminPorts.open(
                 config,
                 stats,
                 new SnapshotEndpoints(config, stats, snapshots, restorer),
                 new RuleStore(stats, audit),
                 web,
-                readiness::defer);
+                readiness::defer));
         ClientPorts clientPorts = new ClientPorts(config, stats, shutdown, readiness::defer);
         ClientListener clients = clientPorts.open(loops, inbox);
         if (peers != null) {

@@ -5,6 +5,7 @@ import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Http;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.client.Client;
@@ -46,26 +47,38 @@ final class ReloadedCredentialsTest extends OnTestbed {
         }
     }
 
+    private static int statusWith(Member member, String token) throws IOException {
+        return Http.send(Http.request(member.adminPort(), "/commands/ruok").header("Authorization", "Bearer " + token))
+                .statusCode();
+    }
+
     @Test
     void aChangedPasswordIsInEffectOrTheReloadFails() throws IOException {
         Path jaas = Files.writeString(testbed.directory().resolve("jaas"), USERS.formatted("user_a=one user_b=two"));
-        Ensemble alone = testbed.ensemble(1, QUORATE, Map.of()).asProcesses();
+        Path token = Files.writeString(testbed.directory().resolve("token"), "former");
+        Ensemble alone = testbed.ensemble(
+                        1, QUORATE, Map.of("admin.enableServer", "true", "admin.tokenPath", token.toString()))
+                .asProcesses();
         Member server = alone.member(1);
         Jaas.use(jaas, server);
         alone.start();
 
         Files.writeString(jaas, USERS.formatted("user_a=three"));
+        Files.writeString(token, "renewed");
         assertThat(reload(server).succeeded())
                 .contains("In effect: the users and passwords of the JAAS section Server");
         assertThat(logsIn(server, "a", "one")).isFalse();
         assertThat(logsIn(server, "b", "two")).isFalse();
+        assertThat(statusWith(server, "former")).isEqualTo(401);
 
         Files.writeString(jaas, "Server { any.DigestLoginModule required user_a=\"${sesame}\"");
         server.configure("DigestAuthenticationProvider.superDigest=super:sesame");
+        Files.writeString(token, "");
         assertThat(failedReload(server))
-                .contains("NOT in effect: The JAAS configuration", "superDigest needs a restart")
+                .contains("NOT in effect: The JAAS configuration", "superDigest needs a restart", "former token")
                 .doesNotContain("sesame");
         assertThat(logsIn(server, "a", "three")).isTrue();
+        assertThat(statusWith(server, "renewed")).isEqualTo(200);
         assertThat(server.logLines()).noneMatch(line -> line.contains("sesame"));
     }
 

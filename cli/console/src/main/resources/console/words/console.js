@@ -28,10 +28,7 @@ export const CHINESE = {
   'Signed in as {user}': '已登录：{user}',
   user: '用户',
   password: '密码',
-  'Wrong password for {user}.': '{user} 的密码错误。',
   'Signed in, but no znode names this user with this password in its ACL.': '已登录，但没有 znode 的 ACL 包含此用户和密码。',
-  'For znodes with an ACL: the user and password of addauth digest, or of SASL if the server requires it.':
-    '用于有 ACL 的 znode：addauth digest 的用户和密码；如果服务器要求 SASL，则为 SASL 的用户和密码。',
   'Clients need a certificate here. Sign in as the super user, or set admin.tokenPath.':
     '本服务器要求客户端证书。请以超级用户登录，或设置 admin.tokenPath。',
   'This server requires SASL. Sign in with the password of a SASL user.': '本服务器要求 SASL。请用 SASL 用户的密码登录。',

@@ -40,7 +40,7 @@ export const hiddenLogins = (names) => (names.some(isHidden) ? html`
 async function change(parameters, draw) {
   last = null;
   const reply = await request('POST', 'clients', parameters);
-  const isKnown = reply.seen_here || load.value.clients.some((one) => one.client === reply.client || isHidden(one.client));
+  const isKnown = reply.seen_here || load.value.clients.some((one) => one.client === reply.client || (isHidden(one.client) && !isAddress(reply.client)));
   last = { client: reply.client, isUnknown: !isKnown && parameters.action !== 'undo' };
   await load.refresh();
   draw();

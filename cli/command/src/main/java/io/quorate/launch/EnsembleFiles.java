@@ -4,12 +4,16 @@ import io.quorate.command.CommandException;
 import io.quorate.command.LocalFiles;
 import io.quorate.model.HostPort;
 import io.quorate.runtime.configuration.ValueSyntax;
+import io.quorate.runtime.http.AdminToken;
+import io.quorate.storage.RealDisk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Matcher;
@@ -20,7 +24,8 @@ import java.util.stream.Collectors;
 ///
 /// ```
 /// DIR/up.lock            held while `up` runs
-/// DIR/server-1/zoo.cfg   written once; later runs update only the ports and the data directory
+/// DIR/up.secret          with which the servers log in to each other
+/// DIR/server-1/zoo.cfg   written once; later runs update only the ports and the paths
 /// DIR/server-1/data/     myid, admin.token, and below version-2 what the server stores
 /// DIR/server-1/server.log
 /// ```
@@ -41,6 +46,12 @@ record EnsembleFiles(Path directory) {
     /// The lists of earlier releases, which show session ids to every user of the machine.
     private static final Pattern FORMER_WORDS = Pattern.compile(
             "4lw\\.commands\\.whitelist=srvr,mntr,stat,ruok,conf,envi,isro,hash,hotp(,load(,conn,hour)?)?,cons,dump,wchc");
+
+    private static final String SECRET = "up.secret";
+    private static final String SECRET_KEY = "quorum.auth.secretPath=";
+
+    /// A line other than that of {@link #SECRET} means that the user has decided how servers authenticate.
+    private static final Pattern PEER_SECURITY = Pattern.compile("[\\s#!]*(quorum\\.auth\\.|sslQuorum).*");
 
     private static final String DEFAULT_ADMIN_PORT = "8080";
 
@@ -164,9 +175,43 @@ record EnsembleFiles(Path directory) {
                     Files.writeString(server.myid(), server.id() + "\n");
                 }
             }
+            if (ensemble.servers().size() > 1) {
+                shareSecret(ensemble);
+            }
         } catch (IOException e) {
             throw new CommandException("Cannot write below " + directory + ": " + e.getMessage() + ".");
         }
+    }
+
+    /// Without a login between the servers, every user of the machine could take a backup.
+    private void shareSecret(LocalEnsemble ensemble) throws IOException {
+        var configs = new LinkedHashMap<Path, List<String>>();
+        for (LocalServer server : ensemble.servers()) {
+            configs.put(server.config(), Files.readAllLines(server.config(), StandardCharsets.ISO_8859_1));
+        }
+        boolean isDecided = configs.values().stream()
+                .flatMap(List::stream)
+                .anyMatch(line ->
+                        !namesSecret(line) && PEER_SECURITY.matcher(line).matches());
+        Path secret = directory.resolve(SECRET);
+        if (!Files.exists(secret)) {
+            AdminToken.write(secret, AdminToken.newSecret(), new RealDisk());
+        }
+        String setting = SECRET_KEY + escaped(secret);
+        for (Map.Entry<Path, List<String>> config : configs.entrySet()) {
+            var lines = new ArrayList<>(config.getValue());
+            lines.replaceAll(line -> namesSecret(line) ? setting : line);
+            if (!isDecided && !lines.contains(setting)) {
+                lines.add(setting);
+            }
+            if (!lines.equals(config.getValue())) {
+                Files.write(config.getKey(), lines, StandardCharsets.ISO_8859_1);
+            }
+        }
+    }
+
+    private static boolean namesSecret(String line) {
+        return line.startsWith(SECRET_KEY) && line.endsWith(SECRET);
     }
 
     private static List<String> fresh(LocalEnsemble ensemble, LocalServer server) {

@@ -7,6 +7,7 @@ import io.quorate.command.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,6 +90,27 @@ final class EnsembleFilesTest {
     }
 
     @Test
+    void serversLogInToEachOtherUnlessTheUserDecidedOtherwise() throws IOException {
+        up(Optional.of(3), Optional.empty());
+        Path secret = temporary.resolve("data/up.secret");
+        Path first = temporary.resolve("data/server-1/zoo.cfg");
+        Path second = temporary.resolve("data/server-2/zoo.cfg");
+        String login = "quorum.auth.secretPath=" + secret;
+        assertThat(Files.getPosixFilePermissions(secret)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        Files.writeString(first, Files.readString(first).replace(login, ""));
+        up(Optional.empty(), Optional.empty());
+        assertThat(Files.readAllLines(first)).containsOnlyOnce(login);
+        assertThat(Files.readAllLines(second)).containsOnlyOnce(login);
+
+        Files.writeString(first, Files.readString(first).replace(login, "#" + login));
+        Files.writeString(second, Files.readString(second).replace(login, ""));
+        up(Optional.empty(), Optional.empty());
+
+        assertThat(Files.readAllLines(first)).doesNotContain(login);
+        assertThat(Files.readAllLines(second)).doesNotContain(login);
+    }
+
+    @Test
     void anEnsembleMovesToOtherPortsAndKeepsTheRest() throws IOException {
         up(Optional.of(3), Optional.empty());
         Path config = temporary.resolve("data/server-1/zoo.cfg");
@@ -143,7 +165,8 @@ final class EnsembleFilesTest {
         files.write(files.choose(Optional.empty(), Optional.empty()));
 
         assertThat(Files.readAllLines(moved.resolve("server-3/zoo.cfg")))
-                .contains("dataDir=" + temporary + "/with blanks and \\\\/server-3/data");
+                .contains("dataDir=" + temporary + "/with blanks and \\\\/server-3/data")
+                .containsOnlyOnce("quorum.auth.secretPath=" + temporary + "/with blanks and \\\\/up.secret");
     }
 
     @Test

@@ -81,8 +81,7 @@ public final class Login implements AutoCloseable {
                 ignored -> {});
     }
 
-    /// Creates a login for both sides of a connection between servers, without a JAAS configuration.
-    public static Login withSecret(SecretFile file) {
+    static Login withSecret(SecretFile file) {
         Login login = withPassword(SecretFile.USER, "");
         login.secretFile = file;
         return login;

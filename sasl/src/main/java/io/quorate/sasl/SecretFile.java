@@ -27,6 +27,11 @@ public final class SecretFile {
         last = read(file);
     }
 
+    /// Creates a login for both sides of a connection between servers, without a JAAS configuration.
+    public Login login() {
+        return Login.withSecret(this);
+    }
+
     /// Returns the former secret while the file is missing or is being written. May block.
     public String secret() {
         try {

@@ -47,7 +47,7 @@ public final class PeerSecurityFactory {
         String learner = sasl.learner();
         var principals = new PeerPrincipals(sasl.principal(), sasl.canonicalizesHosts());
         Path secret = sasl.secretFile();
-        Login shared = secret == null ? null : Login.withSecret(new SecretFile(secret));
+        Login shared = secret == null ? null : new SecretFile(secret).login();
         return new PeerAuthentication(
                 learner == null ? null : shared != null ? shared : Login.of(learner, sasl.renewal(), listener),
                 shared != null ? shared : Login.of(sasl.server(), sasl.renewal(), listener),

@@ -7,6 +7,7 @@ import io.quorate.client.ServerAddress;
 import io.quorate.command.CommandRun;
 import io.quorate.command.ThreeServers;
 import io.quorate.probe.Probe;
+import io.quorate.shell.Outcome;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -169,5 +170,12 @@ final class StrangerTest {
                 .contains(LOGIN)
                 .doesNotContain("(hidden)");
         assertThat(clients("limit digest:(hidden) 5 " + all).failed(2)).contains("stands for all logins");
+    }
+
+    @Test
+    void whoDoesNotDenyAConnectionToAServerThatItCouldNotAsk() throws Exception {
+        Outcome who = Outcome.ofQuorate(servers.address(2), "who", "0x" + Long.toHexString(application.getSessionId()));
+
+        assertThat(who.err()).contains("name all 3 servers in --server").doesNotContain("has no connection");
     }
 }

@@ -48,7 +48,13 @@ final class OwnerCommand {
                 ? arguments.word(0).toLowerCase(Locale.ROOT)
                 : owner(arguments.path(0), shell);
         List<String> silent = new ArrayList<>();
-        for (ServerAddress server : servers(shell)) {
+        List<ServerEntry> members = members(shell);
+        Set<ServerAddress> servers = servers(members, shell);
+        if (servers.size() < members.size()) {
+            silent.add("the client ports of some members are unknown: name all " + members.size()
+                    + " servers in --server");
+        }
+        for (ServerAddress server : servers) {
             try {
                 String reply = connections(server, session, shell.probe());
                 if (FourLetterWord.isNotAllowed(reply)) {
@@ -103,15 +109,26 @@ final class OwnerCommand {
         return all.stream().filter(other -> other.host().equals(member.host())).count() == 1;
     }
 
-    /// Returns the servers of the ensemble's configuration and of the connect string.
-    static Set<ServerAddress> servers(ShellSession shell) throws InterruptedException {
-        Set<ServerAddress> servers = new LinkedHashSet<>();
+    /// Empty for a standalone server, and if the configuration cannot be read.
+    private static List<ServerEntry> members(ShellSession shell) throws InterruptedException {
         Client client = shell.client().unrooted();
         try {
-            String config = DataText.text(
-                    shell.await(client.getData(EnsembleCommands.CONFIG, false)).data());
+            return ServerEntry.in(DataText.text(
+                    shell.await(client.getData(EnsembleCommands.CONFIG, false)).data()));
+        } catch (RequestException | IllegalArgumentException ignored) {
+            return List.of();
+        }
+    }
+
+    /// Returns the servers of the ensemble's configuration and of the connect string.
+    static Set<ServerAddress> servers(ShellSession shell) throws InterruptedException {
+        return servers(members(shell), shell);
+    }
+
+    private static Set<ServerAddress> servers(List<ServerEntry> entries, ShellSession shell) {
+        Set<ServerAddress> servers = new LinkedHashSet<>();
+        try {
             boolean secure = shell.probe().requiresTls();
-            List<ServerEntry> entries = ServerEntry.in(config);
             for (ServerEntry entry : entries) {
                 String address = secure ? entry.secureClientAddress() : entry.clientAddress();
                 if (entry.client().isEmpty() && hasOwnHost(entry, entries)) {
@@ -132,7 +149,7 @@ final class OwnerCommand {
                     servers.add(ServerAddress.parse(named));
                 }
             }
-        } catch (RequestException | IllegalArgumentException ignored) {
+        } catch (IllegalArgumentException ignored) {
             // The servers of the connect string remain.
         }
         if (servers.isEmpty()) {

@@ -4,6 +4,7 @@ import static io.quorate.admin.json.JsonTree.field;
 
 import io.quorate.admin.json.JsonTree;
 import io.quorate.model.SessionId;
+import io.quorate.replica.fairness.ClientNames;
 import io.quorate.tree.Tree;
 import io.quorate.tree.Znode;
 import java.io.IOException;
@@ -66,13 +67,13 @@ public record ConnectedSession(
                 .with("requests", requests);
         return details == null
                 ? fields
-                : fields.with("client", isPublic ? details.client() : Logins.hide(details.client()))
+                : fields.with("client", isPublic ? details.client() : ClientNames.hide(details.client()))
                         .with(
                                 "logins",
                                 isPublic
                                         ? details.logins()
                                         : details.logins().stream()
-                                                .map(Logins::hide)
+                                                .map(ClientNames::hide)
                                                 .toList())
                         .with("encrypted", details.encrypted())
                         .with("watches", details.watches());

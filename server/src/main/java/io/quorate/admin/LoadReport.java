@@ -5,6 +5,7 @@ import static io.quorate.admin.json.JsonTree.field;
 import io.quorate.admin.json.JsonTree;
 import io.quorate.metrics.ClientLoad;
 import io.quorate.metrics.MergedPathStats.PathRate;
+import io.quorate.replica.fairness.ClientNames;
 import io.quorate.replica.fairness.ClientRule;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -60,14 +61,18 @@ public record LoadReport(long serverId, List<Member> members, List<ClientLoad> c
 
     public static ClientRule withoutLogin(ClientRule rule) {
         return new ClientRule(
-                rule.action(), Logins.hide(rule.client()), rule.perSecond(), rule.sinceMillis(), rule.untilMillis());
+                rule.action(),
+                ClientNames.hide(rule.client()),
+                rule.perSecond(),
+                rule.sinceMillis(),
+                rule.untilMillis());
     }
 
     public boolean hidesLogins() {
         return Stream.concat(
                         clients.stream().map(ClientLoad::client),
                         rules.keySet().stream().map(ClientRule::client))
-                .anyMatch(Logins::isHidden);
+                .anyMatch(ClientNames::isHidden);
     }
 
     /// Sums up all clients but the most expensive, those that hold the most, and those with a rule.

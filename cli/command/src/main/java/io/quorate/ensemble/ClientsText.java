@@ -1,13 +1,13 @@
 package io.quorate.ensemble;
 
 import io.quorate.admin.LoadReport;
-import io.quorate.admin.Logins;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.PrintableText;
 import io.quorate.command.Sentences;
 import io.quorate.load.EnsembleLoad;
 import io.quorate.load.ServerLoad;
 import io.quorate.metrics.ClientLoad;
+import io.quorate.replica.fairness.ClientNames;
 import io.quorate.replica.fairness.ClientRule;
 import io.quorate.replica.fairness.ClientRule.Action;
 import io.quorate.runtime.rules.RuleChange;
@@ -139,7 +139,7 @@ final class ClientsText {
         if (change.action() != null
                 && load.reports().findAny().isPresent()
                 && load.serversOf(change.client()).isEmpty()
-                && load.serversOf(Logins.hide(change.client())).isEmpty()) {
+                && load.serversOf(ClientNames.hide(change.client())).isEmpty()) {
             boolean complete = load.serversOf(ClientLoad.OTHERS).isEmpty();
             warnings.add(
                     change.client() + (complete ? " is not connected to " : " is not among the busiest clients of ")
@@ -155,9 +155,9 @@ final class ClientsText {
 
     static String consequences(RuleChange change, EnsembleLoad load) {
         // A count without the servers that hide the name would be too low.
-        String hidden = Logins.hide(change.client());
+        String hidden = ClientNames.hide(change.client());
         boolean isPartlyHidden =
-                Logins.isHidden(hidden) && !load.serversOf(hidden).isEmpty();
+                ClientNames.isHidden(hidden) && !load.serversOf(hidden).isEmpty();
         String holdings = isPartlyHidden
                 ? ""
                 : load.clients().stream()

@@ -1,7 +1,7 @@
 package io.quorate.console;
 
 import io.quorate.admin.Fields;
-import io.quorate.admin.Logins;
+import io.quorate.replica.fairness.ClientNames;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -26,8 +26,8 @@ final class SessionIds {
 
     private static Object hidden(Object ids) {
         if (ids instanceof List<?> several) {
-            return Collections.nCopies(several.size(), Logins.HIDDEN);
+            return Collections.nCopies(several.size(), ClientNames.HIDDEN);
         }
-        return ids.equals(NONE) ? ids : Logins.HIDDEN;
+        return ids.equals(NONE) ? ids : ClientNames.HIDDEN;
     }
 }

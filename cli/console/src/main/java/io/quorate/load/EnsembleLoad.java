@@ -3,12 +3,12 @@ package io.quorate.load;
 import io.quorate.admin.Fields;
 import io.quorate.admin.LoadReport;
 import io.quorate.admin.LoadReport.Member;
-import io.quorate.admin.Logins;
 import io.quorate.client.ServerAddress;
 import io.quorate.load.ServerLoad.State;
 import io.quorate.metrics.ClientLoad;
 import io.quorate.probe.Concurrently;
 import io.quorate.probe.Hosts;
+import io.quorate.replica.fairness.ClientNames;
 import io.quorate.replica.fairness.ClientRule;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -112,7 +112,7 @@ public record EnsembleLoad(List<ServerLoad> servers) {
         Map<ClientRule, ClientRule> named = new HashMap<>();
         reports()
                 .flatMap(report -> report.rules().keySet().stream())
-                .filter(rule -> !Logins.isHidden(rule.client()))
+                .filter(rule -> !ClientNames.isHidden(rule.client()))
                 .forEach(rule -> named.put(LoadReport.withoutLogin(rule), rule));
         Map<ClientRule, Long> rules = new LinkedHashMap<>();
         reports()

@@ -13,7 +13,20 @@ import java.util.List;
 public final class ClientNames {
     public static final int MAX_CHARS = 200;
 
+    /// Stands for a login name or a session id that the reader may not see.
+    public static final String HIDDEN = "(hidden)";
+
     private ClientNames() {}
+
+    /// `sasl:kafka` becomes `sasl:(hidden)`, and an address stays. A hash could be reversed by trying names.
+    public static String hide(String name) {
+        int colon = name.indexOf(':');
+        return colon < 0 || name.startsWith(IpScheme.NAME + ":") ? name : name.substring(0, colon + 1) + HIDDEN;
+    }
+
+    public static boolean isHidden(String name) {
+        return name.endsWith(":" + HIDDEN);
+    }
 
     /// @param identities of one connection, in the order in which it got them
     public static Identity identityOf(List<Identity> identities) {

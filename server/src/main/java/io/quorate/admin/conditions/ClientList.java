@@ -1,7 +1,7 @@
 package io.quorate.admin.conditions;
 
-import io.quorate.admin.Logins;
 import io.quorate.model.Sentence;
+import io.quorate.replica.fairness.ClientNames;
 import java.util.List;
 
 /// The clients that the detail of a condition names.
@@ -11,7 +11,7 @@ record ClientList(List<String> names) {
     }
 
     ClientList withoutLogins() {
-        return new ClientList(names.stream().map(Logins::hide).toList());
+        return new ClientList(names.stream().map(ClientNames::hide).toList());
     }
 
     @Override

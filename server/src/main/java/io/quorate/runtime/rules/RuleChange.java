@@ -1,7 +1,6 @@
 package io.quorate.runtime.rules;
 
 import io.quorate.admin.LoadReport;
-import io.quorate.admin.Logins;
 import io.quorate.model.ControlCharacters;
 import io.quorate.replica.fairness.ClientNames;
 import io.quorate.replica.fairness.ClientRule;
@@ -83,7 +82,7 @@ public record RuleChange(String client, @Nullable Action action, Set<Action> rem
         if (text.matches("(?s)digest:.*:.*")) {
             throw invalid("Name the client as digest:USER, without a password or hash.");
         }
-        if (Logins.isHidden(text)) {
+        if (ClientNames.isHidden(text)) {
             throw invalid(text + " stands for all logins whose names a server hides. To see the names, run quorate"
                     + " clients on that server's host, or as the super user.");
         }

@@ -15,6 +15,7 @@ import io.quorate.migrate.MigrationPlan.Planned;
 import io.quorate.probe.RunningServer;
 import io.quorate.probe.ServerEntry;
 import io.quorate.runtime.configuration.InvalidConfigException;
+import io.quorate.runtime.configuration.SampleDataDir;
 import io.quorate.runtime.configuration.ServerConfig;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -75,7 +76,7 @@ record PreflightCheck(MigrationPlan plan, Direction direction, EnsembleStatus en
                 supported(server, config, configured, file);
                 peerSecurity(server, configured);
             } else {
-                knownToApache(configured, file);
+                knownToApache(config, configured, file);
             }
             same(server, configured, file);
             if (!direction.isDone(ensemble.of(server))
@@ -147,7 +148,20 @@ record PreflightCheck(MigrationPlan plan, Direction direction, EnsembleStatus en
         }
     }
 
-    private void knownToApache(ConfiguredServer configured, Findings.Place file) {
+    private void knownToApache(Path config, ConfiguredServer configured, Findings.Place file) {
+        for (String key : List.of("dataDir", "dataLogDir")) {
+            if (SampleDataDir.isBesideConfig(config, key)) {
+                file.error(
+                        "Apache's servers do not know ${configDir}, and would start without the data in " + key + ".",
+                        "Write the full path.");
+            }
+        }
+        if (configured.entries().containsKey("quorum.auth.secretPath")) {
+            file.error(
+                    "Apache's servers ignore quorum.auth.secretPath: they would neither log in, nor require a login.",
+                    "Remove the secret first, by the steps in docs/ensemble.md in reverse order. Then set up TLS or"
+                            + " SASL between the servers.");
+        }
         if (configured.sets("hardened", "true")
                 && !configured.sets("enforce.auth.enabled", "true")
                 && !configured.sets("sessionRequireClientSASLAuth", "true")) {

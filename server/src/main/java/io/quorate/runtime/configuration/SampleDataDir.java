@@ -47,7 +47,7 @@ public final class SampleDataDir {
 
     static Optional<String> findDataLeftBehind(Path file, Path dataDir, Path former) {
         Path files = dataDir.resolve(FILES);
-        if (Files.exists(files) || !usesSample(file)) {
+        if (Files.exists(files) || !written(file, "dataDir").equals(SAMPLE)) {
             return Optional.empty();
         }
         List<Path> candidates = new ArrayList<>();
@@ -65,11 +65,16 @@ public final class SampleDataDir {
                         + quoted(files) + "`");
     }
 
-    private static boolean usesSample(Path file) {
+    /// Whether `file` names the directory of `key` in a way that only Quorate understands.
+    public static boolean isBesideConfig(Path file, String key) {
+        return written(file, key).contains(CONFIG_DIRECTORY);
+    }
+
+    private static String written(Path file, String key) {
         try {
-            return SAMPLE.equals(ConfigText.read(file).verbatim().get("dataDir"));
+            return ConfigText.read(file).verbatim().getOrDefault(key, "");
         } catch (InvalidConfigException ignored) {
-            return false;
+            return "";
         }
     }
 

@@ -172,4 +172,19 @@ final class MigrateCommandTest extends OnTestbed {
                         .out())
                 .containsIgnoringWhitespaces("Apache's servers ignore hardened=true");
     }
+
+    @Test
+    @Tag("long")
+    void theWayBackDoesNotDropTheServersSecretOrTheirData() throws Exception {
+        Path config =
+                testbed.ensemble(1, Map.of()).asProcesses().start().member(1).config();
+        Path secret = Files.writeString(config.resolveSibling("secret"), "sixteen characters or more");
+        Files.writeString(
+                config,
+                Files.readString(config) + "dataLogDir=${configDir}/data\nquorum.auth.secretPath=" + secret + "\n");
+
+        assertThat(migrate("--local", "--back", "--check", config).out())
+                .containsIgnoringWhitespaces(
+                        "Apache's servers ignore quorum.auth.secretPath", "would start without the data in dataLogDir");
+    }
 }

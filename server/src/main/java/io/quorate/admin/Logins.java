@@ -9,7 +9,7 @@ import java.util.Set;
 public final class Logins {
     private Logins() {}
 
-    /// Whether the operator has opened the sessions to everybody. With `cons`, a reader can take over any session.
+    /// Whether the operator shows the sessions to all callers. With `cons`, a reader can take over any session.
     public static boolean arePublic(Set<String> whitelist) {
         return whitelist.contains("cons") || whitelist.contains("*");
     }

@@ -87,7 +87,7 @@ public record ExportedZnode(
         return acl;
     }
 
-    /// `former`, in which only those may read whom the new ACL allows it too.
+    /// Returns `former` without the read permissions that the new ACL does not give.
     private List<Acl> withCommonReaders(List<Acl> former) {
         List<Acl> entries = new ArrayList<>();
         for (Acl entry : former) {

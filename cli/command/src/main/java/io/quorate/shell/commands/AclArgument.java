@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /// An ACL in the arguments of a command. An invalid part fails the command. ZooKeeper's command line skips that part,
-/// and the rest can lock everybody out.
+/// and the rest can lock all clients out.
 final class AclArgument {
     private AclArgument() {}
 

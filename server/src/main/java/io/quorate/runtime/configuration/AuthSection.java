@@ -76,14 +76,13 @@ final class AuthSection {
     /// A misspelt section or a half-written file looks like a server without SASL.
     private void checkWithoutJaasSection(Set<String> required) throws InvalidConfigException {
         String file = values.jaasFile();
-        boolean isUnused = file != null
-                && (!values.flag("quorum.auth.enableSasl") || values.value("quorum.auth.secretPath") != null);
+        boolean isUnused = file != null && !SaslSection.hasPeerSection(values);
         String problem = file == null
                 ? "No JAAS file is named with -Djava.security.auth.login.config"
                 : "The JAAS file " + file + " has no section " + values.text(SaslSection.SECTION);
         if (isUnused && required.contains("digest") && commaSeparated(SCHEMES).isEmpty()) {
             throw new InvalidConfigException(problem + ", so " + HARDENED
-                    + "=true would admit any digest login. Add the" + " section, or set " + SCHEMES + "=digest");
+                    + "=true would admit any digest login. Add the section, or set " + SCHEMES + "=digest");
         }
         if (isUnused || required.contains(SaslScheme.NAME) || (sasl && file != null)) {
             values.warn(problem + ", so no client can log in with SASL.");

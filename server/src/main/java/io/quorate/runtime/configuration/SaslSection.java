@@ -39,6 +39,15 @@ final class SaslSection {
                 renewal(values));
     }
 
+    /// Such a file has a purpose even before SASL between the servers is turned on.
+    static boolean hasPeerSection(ConfigValues values) throws InvalidConfigException {
+        try {
+            return Login.mechanismOf(values.text("quorum.auth.server.saslLoginContext")) != null;
+        } catch (LoginFailure e) {
+            throw new InvalidConfigException(String.valueOf(e.getMessage()));
+        }
+    }
+
     private static boolean hasSection(String section, ConfigValues values) throws InvalidConfigException {
         try {
             Mechanism mechanism = Login.mechanismOf(section);

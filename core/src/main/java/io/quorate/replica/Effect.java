@@ -10,7 +10,6 @@ import io.quorate.protocol.client.AdminCall;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.peer.ElectionNotification;
-import io.quorate.protocol.peer.Fork;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.peer.ServerState;
@@ -122,10 +121,7 @@ public sealed interface Effect {
     /// Persist the roster. There is no completion event.
     record SaveRoster(Roster roster) implements StorageCommand {}
 
-    /// Persist the record of the latest fork. There is no completion event.
-    record SaveFork(Fork fork) implements StorageCommand {}
-
-    /// Forget the epochs of a fork whose files are set aside: the current epoch becomes 0. The result is
+    /// Forget the epochs of a history whose files are set aside: the current epoch becomes 0. The result is
     /// {@link Event.EpochsSaved}.
     record ResetEpochs(long acceptedEpoch) implements StorageCommand {}
 
@@ -232,6 +228,11 @@ public sealed interface Effect {
 
     /// Too few of the voters may vote, and none is awaited. This server accepts the best of their histories.
     record HistoryChosen(ServerId holder, Zxid last) implements Report {}
+
+    /// The reply to a {@link Event.RejoinRequested}.
+    ///
+    /// @param refusal null if this server has given up its history
+    record RejoinAnswered(@Nullable String refusal) implements Report {}
 
     /// @param impasse null if it has ended
     record ImpasseChanged(@Nullable Impasse impasse) implements Report {}

@@ -163,6 +163,9 @@ public sealed interface Event {
     /// and chooses the most up-to-date follower
     record HandOverRequested(@Nullable ServerId successor) implements ForEveryRole {}
 
+    /// An operator tells this waiting server to set its files aside, and to take the history of the others.
+    record RejoinRequested() implements ForEveryRole {}
+
     /// An operator has downloaded a snapshot, which counts as a backup.
     record BackupTaken() implements ForEveryRole {}
 

@@ -2,7 +2,6 @@ package io.quorate.replica;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.peer.Fork;
 import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnDigest;
@@ -21,8 +20,7 @@ import java.util.Map;
 /// @param progress that of an earlier {@link Effect.Progressed}, not necessarily the last
 /// @param syncsLog false if a power failure may remove txns that were reported as flushed
 /// @param mayStartEmpty false if only the operator may begin a history: `db.autocreate=false`
-/// @param readable what can be read in damaged files
-/// @param fork that of the last {@link Effect.SaveFork}, or of a command
+/// @param readable the last txn that can be read in damaged files
 public record Recovered(
         Tree tree,
         List<LoggedTxn> recent,
@@ -36,8 +34,7 @@ public record Recovered(
         Progress progress,
         boolean syncsLog,
         boolean mayStartEmpty,
-        ReadablePart readable,
-        Fork fork) {
+        Zxid readable) {
     public Recovered {
         peerTxnLimits = Map.copyOf(peerTxnLimits);
     }
@@ -46,11 +43,6 @@ public record Recovered(
     public boolean hasDigestMismatch() {
         TxnDigest expected = recent.isEmpty() ? null : recent.getLast().digest();
         return expected != null && expected.version() == TxnDigest.VERSION && !expected.equals(tree.digest());
-    }
-
-    /// @param oldestMillis when its oldest top-level znode was created; `Long.MAX_VALUE` if there is none
-    public record ReadablePart(Zxid last, long oldestMillis) {
-        public static final ReadablePart NONE = new ReadablePart(Zxid.ZERO, Long.MAX_VALUE);
     }
 
     /// The state of a server that knows nothing about the ensemble's past.
@@ -68,8 +60,7 @@ public record Recovered(
                 Progress.NONE,
                 true,
                 mayVote,
-                ReadablePart.NONE,
-                Fork.NONE);
+                Zxid.ZERO);
     }
 
     /// The state after a snapshot of its tree has been written.
@@ -87,8 +78,7 @@ public record Recovered(
                 progress,
                 syncsLog,
                 mayStartEmpty,
-                readable,
-                fork);
+                readable);
     }
 
     public boolean mayVote() {

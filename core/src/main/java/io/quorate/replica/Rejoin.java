@@ -4,11 +4,11 @@ package io.quorate.replica;
 /// quorum until it has a leader's history on disk.
 public enum Rejoin {
     NONE,
-    /// It has lost its data, and has received none or a part of it since.
+    /// It is new or has lost its data, and has received none or a part of a history since.
     EMPTY,
     /// Its files are unusable. They stay untouched until a leader admits the server.
     DAMAGED,
-    /// Its history is not the ensemble's: it is foreign, or from before a recovery.
+    /// It has given up its history: for a recovery, by `quorate rejoin`, or because no client has written to it.
     SUPERSEDED,
     /// Its files are an older copy: another server knows that it had come further.
     OUTDATED

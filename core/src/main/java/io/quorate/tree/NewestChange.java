@@ -12,23 +12,23 @@ public final class NewestChange {
 
     /// Visits every znode.
     public static Zxid in(Tree tree) {
-        return newest(tree, stat -> Math.max(stat.mzxid(), stat.pzxid()));
+        return new Zxid(newest(tree, stat -> Math.max(stat.mzxid(), stat.pzxid())));
     }
 
-    /// The same without deletions, which a server also makes by itself.
-    public static Zxid ofDataIn(Tree tree) {
-        return newest(tree, StoredStat::mzxid);
+    /// When a znode was last created or set, since 1970. Visits every znode.
+    public static long millisIn(Tree tree) {
+        return newest(tree, StoredStat::mtime);
     }
 
-    private static Zxid newest(Tree tree, ToLongFunction<StoredStat> zxid) {
+    private static long newest(Tree tree, ToLongFunction<StoredStat> field) {
         long newest = 0;
         for (Iterator<ZnodeImage> znodes = tree.znodes(); znodes.hasNext(); ) {
             ZnodeImage znode = znodes.next();
             // Its mzxid is the version of the configuration, which need not be a txn.
             if (!znode.path().equals("/zookeeper/config")) {
-                newest = Math.max(newest, zxid.applyAsLong(znode.stat()));
+                newest = Math.max(newest, field.applyAsLong(znode.stat()));
             }
         }
-        return new Zxid(newest);
+        return newest;
     }
 }

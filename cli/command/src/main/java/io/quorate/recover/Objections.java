@@ -40,10 +40,9 @@ final class Objections {
         }
         // The operator chooses between two histories, whatever their zxids.
         Predicate<MemberState> sharesHistory =
-                member -> (member.kind() == Kind.WITH_DATA || member.kind() == Kind.WITH_BASE)
-                        && !member.origin().isForeignTo(own.origin());
+                member -> member.kind() == Kind.WITH_DATA && !member.isForeignTo(own);
         List<ServerId> withData =
-                new ArrayList<>(idsOf(others, sharesHistory.and(member -> member.kind() == Kind.WITH_DATA)));
+                new ArrayList<>(idsOf(others, sharesHistory));
         if (mayVote) {
             withData.add(own.server());
             withData.sort(null);

@@ -1,5 +1,7 @@
 package io.quorate.recover;
 
+import io.quorate.replica.voting.Answer;
+import java.util.Objects;
 import io.quorate.client.ServerAddress;
 import io.quorate.command.CommandException;
 import io.quorate.command.ConfigOption;
@@ -13,7 +15,6 @@ import io.quorate.installation.LocalConfigs;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.probe.Probe;
-import io.quorate.protocol.peer.Fork;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.survivor.RecoveryEpochs;
 import io.quorate.runtime.survivor.Survivor;
@@ -190,7 +191,13 @@ public final class RecoverCommand extends Subcommand {
                 .mapToLong(MemberState::epoch)
                 .max()
                 .orElse(0);
-        return new Survivor.Ensemble(membership.self(), membership.ensemble(), seenEpoch);
+        List<Long> seenIds = others.stream()
+                .map(MemberState::answer)
+                .filter(Objects::nonNull)
+                .filter(Answer::hasHistory)
+                .map(answer -> answer.lineage().id())
+                .toList();
+        return new Survivor.Ensemble(membership.self(), membership.ensemble(), seenEpoch, seenIds);
     }
 
     /// Finds a server that runs on the files without locking them, as ZooKeeper does.
@@ -215,10 +222,7 @@ public final class RecoverCommand extends Subcommand {
     }
 
     private static void check(ServerConfig.Membership membership, Survivor survivor, List<MemberState> others) {
-        // A fork has no vote among other voters.
-        Fork fork = survivor.fork();
-        boolean mayVote =
-                survivor.mayVote() && (!fork.open() || membership.ensemble().isQuorum(List.of(membership.self())));
+        boolean mayVote = survivor.mayVote();
         MemberState own = MemberState.of(membership.self(), survivor);
         Optional<String> objection = Objections.to(own, mayVote, others, membership.configurations());
         if (objection.isPresent()) {
@@ -231,7 +235,7 @@ public final class RecoverCommand extends Subcommand {
 
     private long epoch(ServerId self, Survivor survivor, List<MemberState> others) {
         long elsewhere = others.stream()
-                .mapToLong(member -> Math.max(member.epoch(), member.recoveredEpoch()))
+                .mapToLong(MemberState::epoch)
                 .max()
                 .orElse(0);
         long known = Math.max(elsewhere, survivor.highestEpoch());

@@ -36,14 +36,11 @@ record RecoveryText(ServerConfig config, Survivor survivor, Consumer<String> say
         }
         if (survivor.isInterrupted()) {
             say.accept("An earlier run of this command was interrupted.");
-        } else if (survivor.recoveredEpoch() > survivor.currentEpoch()) {
-            say.accept("Its history is from before the recovery in epoch " + survivor.recoveredEpoch()
-                    + ". Prefer a server that has taken part in that recovery.");
         } else if (history.damage().isEmpty() && !survivor.mayVote()) {
             say.accept("It was rejoining, so its history may be incomplete.");
         }
         others.forEach(member -> say.accept("Server " + member.server() + " " + member.description()
-                + (member.origin().isForeignTo(survivor.origin())
+                + (member.isForeignTo(MemberState.of(config.membership().self(), survivor))
                         ? ". That is another history than this server's, and will be kept aside."
                         : ".")));
     }

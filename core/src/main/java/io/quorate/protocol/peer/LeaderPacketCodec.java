@@ -121,14 +121,12 @@ final class LeaderPacketCodec {
         PeerCapabilities leader = fields.capabilities();
         boolean longCounters =
                 hasMore && leader.mayRunZooKeeper() && protocolVersion >= PeerCodec.LONG_COUNTERS_VERSION;
-        long historyId = longCounters ? 0 : fields.report().historyId();
         return new PeerMessage.LeaderInfo(
                 newEpoch,
                 protocolVersion,
                 longCounters,
                 leader,
-                historyId,
-                longCounters ? null : fields.report().fork());
+                longCounters ? null : fields.report().lineage());
     }
 
     private static PeerMessage.FromLeader readInSync(Zxid sharedMark, JuteReader data) {
@@ -145,7 +143,7 @@ final class LeaderPacketCodec {
         if (info.longCounters()) {
             out.writeLong(0);
         } else {
-            PeerReport report = new PeerReport(false, 0, info.historyId(), 0, 0, List.of()).withFork(info.fork());
+            PeerReport report = PeerReport.NONE.with(false, null, null, info.lineage());
             TaggedFields.of(info.capabilities(), false, report).write(out);
         }
         Packet.endData(begin, List.of(), out);

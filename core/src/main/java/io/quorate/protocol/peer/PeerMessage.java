@@ -50,18 +50,16 @@ public sealed interface PeerMessage {
     ///
     /// @param longCounters whether the ensemble uses zxids with 40-bit counters, as proposed for ZooKeeper
     /// @param capabilities what this learner can rely on in the epoch
-    /// @param historyId the id of the leader's history; 0 if it has none, or runs ZooKeeper
-    /// @param fork that of the leader in the new epoch; null if the leader cannot report forks
+    /// @param lineage null if the leader runs ZooKeeper, or has `healFromPeers=false`
     record LeaderInfo(
             long newEpoch,
             int protocolVersion,
             boolean longCounters,
             PeerCapabilities capabilities,
-            long historyId,
-            @Nullable Fork fork)
+            @Nullable Lineage lineage)
             implements FromLeader {
         public LeaderInfo(long newEpoch, int protocolVersion, boolean longCounters, PeerCapabilities capabilities) {
-            this(newEpoch, protocolVersion, longCounters, capabilities, 0, null);
+            this(newEpoch, protocolVersion, longCounters, capabilities, null);
         }
 
         /// As ZooKeeper sends it.
@@ -74,7 +72,7 @@ public sealed interface PeerMessage {
     /// must not be counted again.
     ///
     /// @param received the part of an interrupted snapshot that the learner already has
-    /// @param needsSnapshot whether its zxids may stand for other txns. Only for a leader that reports forks
+    /// @param needsSnapshot whether its zxids may stand for other txns. Only for a leader with a lineage
     record AckEpoch(Zxid lastZxid, OptionalLong currentEpoch, SnapshotPart received, boolean needsSnapshot)
             implements FromLearner {
         public AckEpoch(Zxid lastZxid, OptionalLong currentEpoch) {

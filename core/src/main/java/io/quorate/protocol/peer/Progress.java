@@ -29,6 +29,11 @@ public record Progress(Map<ServerId, Mark> marks, List<EpochStart> epochs) {
     /// @param joinedMillis when its process first joined a leader; it rises with each start. 0 if unknown
     public record Mark(Zxid zxid, long joinedMillis) {
         public static final Mark NONE = new Mark(Zxid.ZERO, 0);
+
+        /// It covers the whole epoch, so that a standalone server saves no further mark.
+        public static Mark ofStandalone(long epoch) {
+            return new Mark(new Zxid(Zxid.startOf(epoch + 1).value() - 1), 0);
+        }
     }
 
     /// @param after the end of the history with which the epoch was established

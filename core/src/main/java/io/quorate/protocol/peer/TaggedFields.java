@@ -51,8 +51,9 @@ record TaggedFields(
     private static final int SNAPSHOT_PART = 8; // SnapshotPart
     private static final int HISTORY = 9; // HistorySummary, only with PROGRESS
     private static final int PROPOSED_CONFIG = 10; // string
-    private static final int FORK = 11; // Fork
-    private static final int LAST_TAG = FORK;
+    private static final int FORK = 11; // Fork, only from release 0.6.0
+    private static final int LINEAGE = 12; // Lineage
+    private static final int LAST_TAG = LINEAGE;
 
     static TaggedFields of(PeerCapabilities capabilities) {
         return of(capabilities, false, PeerReport.NONE);
@@ -116,14 +117,14 @@ record TaggedFields(
         }
         HistorySummary history = report.history();
         if (history != null) {
-            writeField(HISTORY, history::write, out);
+            writeField(HISTORY, value -> history.write(report.historyId(), value), out);
         }
         if (!proposedConfig.isEmpty()) {
             writeField(PROPOSED_CONFIG, value -> value.writeString(proposedConfig), out);
         }
-        Fork fork = report.fork();
-        if (fork != null) {
-            writeField(FORK, fork::write, out);
+        Lineage lineage = report.lineage();
+        if (lineage != null) {
+            writeField(LINEAGE, lineage::write, out);
         }
         return out.toByteArray();
     }
@@ -179,11 +180,6 @@ record TaggedFields(
         }
         Set<Feature> features = EnumSet.allOf(Feature.class);
         features.removeIf(feature -> (bits & feature.bit) == 0);
-        JuteReader fork = values.get(FORK);
-        PeerReport report = valueOr(PeerReport.NONE, values.get(REPORT), PeerReport::read)
-                .withFork(fork == null ? null : Fork.read(fork));
-        JuteReader summary = values.get(HISTORY);
-        HistorySummary history = summary == null ? null : HistorySummary.read(summary);
         return new TaggedFields(
                 new PeerCapabilities(
                         features,
@@ -191,9 +187,28 @@ record TaggedFields(
                         valueOr(0, values.get(LEADER_TIMEOUT_MILLIS), JuteReader::readInt),
                         valueOr(0, values.get(GRACE_MILLIS), JuteReader::readInt)),
                 values.containsKey(SUSPECTS_LEADER),
-                valueOr(report, values.get(PROGRESS), in -> report.with(in.readBoolean(), Progress.read(in), history)),
+                decodeReport(values),
                 valueOr(SnapshotPart.NONE, values.get(SNAPSHOT_PART), SnapshotPart::read),
                 valueOr("", values.get(PROPOSED_CONFIG), in -> in.readNonNullString("proposed configuration")));
+    }
+
+    private static PeerReport decodeReport(Map<Integer, JuteReader> values) {
+        PeerReport report = valueOr(PeerReport.NONE, values.get(REPORT), PeerReport::read);
+        Fork fork = valueOr(Fork.NONE, values.get(FORK), Fork::read);
+        JuteReader summary = values.get(HISTORY);
+        long id = valueOr(report.historyId(), summary, JuteReader::readLong);
+        HistorySummary history =
+                summary == null ? null : HistorySummary.read(summary, report.recoveredEpoch(), fork.open());
+        // Release 0.6.0 also reports a recovery of which it has only heard.
+        long recoveredEpoch = history != null && history.epoch() < report.recoveredEpoch() ? 0 : report.recoveredEpoch();
+        Lineage lineage = values.containsKey(FORK) ? fork.lineage(id, recoveredEpoch) : null;
+        JuteReader own = values.get(LINEAGE);
+        JuteReader progress = values.get(PROGRESS);
+        return report.with(
+                progress != null && progress.readBoolean(),
+                progress == null ? null : Progress.read(progress),
+                history,
+                own == null ? lineage : Lineage.read(own));
     }
 
     /// Such a server cannot count as ZooKeeper: its vote would count while it reports that it has lost data.

@@ -10,7 +10,6 @@ import io.quorate.replica.context.ServerContext;
 import io.quorate.replica.history.History;
 import io.quorate.replica.membership.Membership;
 import io.quorate.replica.membership.Oracle;
-import io.quorate.replica.peers.OwnFork;
 import io.quorate.replica.step.ReplicaClock;
 import io.quorate.replica.synchronization.Learner;
 import io.quorate.tree.Applied;
@@ -29,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 public final class OutstandingProposals {
     private final ServerId self;
     private final History history;
-    private final OwnFork fork;
     private final Membership membership;
     private final Oracle oracle;
     private final ReplicaClock clock;
@@ -53,7 +51,6 @@ public final class OutstandingProposals {
     public OutstandingProposals(ServerContext context, Collection<Learner> learners) {
         self = context.settings().self();
         history = context.history();
-        fork = context.fork();
         membership = context.membership();
         oracle = context.oracle();
         clock = context.clock();
@@ -115,7 +112,6 @@ public final class OutstandingProposals {
         outstanding.add(txn);
         window.onProposed(ProposalWindow.costOf(txn));
         window.bytes().onProposed(txn.encoded().length);
-        fork.beforeProposing(txn.txn());
         history.append(txn, applied);
         PeerMessage.Proposal proposal = new PeerMessage.Proposal(txn);
         for (Learner learner : learners) {

@@ -15,7 +15,6 @@ import io.quorate.replica.membership.Membership;
 import io.quorate.replica.membership.ObserverMasterChoice;
 import io.quorate.replica.membership.Oracle;
 import io.quorate.replica.memory.TreeMemory;
-import io.quorate.replica.peers.OwnFork;
 import io.quorate.replica.peers.PeerReports;
 import io.quorate.replica.peers.PeerSoftware;
 import io.quorate.replica.peers.PeerTxnLimits;
@@ -49,7 +48,6 @@ public final class ServerContext {
     private final PeerTxnLimits peerTxnLimits;
     private final PeerSoftware software;
     private final PeerReports reports;
-    private final OwnFork fork;
     private final TreeMemory memory;
     private final Standing standing;
     private final Oracle oracle;
@@ -88,7 +86,6 @@ public final class ServerContext {
         membership = new Membership(settings, history, election, clock, outbox, configurations);
         reports = new PeerReports(settings, recovered, membership, outbox);
         oracle = new Oracle(settings.self(), membership, clock, outbox);
-        fork = new OwnFork(settings, recovered, history, membership, clock, outbox);
         memory = new TreeMemory(settings, history, membership, reports, clock);
         localSessions = new LocalSessions(settings.tickMillis());
         standing = new Standing(
@@ -97,7 +94,6 @@ public final class ServerContext {
                 history,
                 membership,
                 reports,
-                fork,
                 oracle,
                 localSessions,
                 election,
@@ -175,10 +171,6 @@ public final class ServerContext {
         return reports;
     }
 
-    public OwnFork fork() {
-        return fork;
-    }
-
     public Standing standing() {
         return standing;
     }
@@ -227,7 +219,7 @@ public final class ServerContext {
         if (!hasFullVote()) {
             skipLiveSessionIds();
         }
-        standing.joining().onSynchronized();
+        standing.onSynchronized();
         leaderTimeout.onSynchronized();
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.replica.history;
 
+import io.quorate.protocol.peer.Holding;
 import io.quorate.model.Invariant;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
@@ -117,8 +118,8 @@ public final class History {
         return lastLogged;
     }
 
-    /// The last logged txn in which a client has changed a znode. It may visit every znode once.
-    public Zxid lastWrite() {
+    /// The last logged txn in which a client has changed a znode, and the size. It may visit every znode once.
+    public Holding holding() {
         return lastWrite.in(tree);
     }
 
@@ -251,9 +252,11 @@ public final class History {
         outbox.emit(keepsFiles ? new Effect.ReplaceState(received) : new Effect.InstallSnapshot(received));
     }
 
-    /// Sets the files of a fork aside, and accepts `epoch` in place of the epochs that no other server has seen.
+    /// Sets all files aside, and accepts `epoch` in place of their epochs.
     public void discard(long epoch) {
         install(Tree.initial(), true);
+        acceptedEpoch = 0;
+        currentEpoch = 0;
         pendingCommands++;
         outbox.emit(new Effect.ResetEpochs(epoch));
     }

@@ -1,5 +1,6 @@
 package io.quorate.replica.history;
 
+import io.quorate.protocol.peer.Holding;
 import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
 import io.quorate.model.Zxid;
@@ -15,6 +16,7 @@ public final class LastWrite {
     public static final Txn CLOSE_ROOT = new Txn.SetAcl("/", Acl.READ_ONLY, 1);
 
     private Zxid zxid = Zxid.ZERO;
+    private long millis;
 
     /// Whether no known txn is a write, so that `zxid` is only an upper bound.
     private boolean isBound;
@@ -46,17 +48,19 @@ public final class LastWrite {
     void onLogged(LoggedTxn logged) {
         if (isWrite(logged.txn())) {
             zxid = logged.zxid();
+            millis = logged.header().timeMillis();
             isBound = false;
         }
     }
 
     /// The first call may visit every znode. The end of a session that had ephemerals then counts as a write, and
     /// a changed ACL does not.
-    Zxid in(Tree tree) {
+    Holding in(Tree tree) {
         if (isBound) {
             zxid = Zxid.min(zxid, NewestChange.in(tree));
+            millis = NewestChange.millisIn(tree);
             isBound = false;
         }
-        return zxid;
+        return new Holding(zxid, millis, tree.znodeCount());
     }
 }

@@ -237,16 +237,6 @@ public final class Membership {
         update(Configurations.of(config().withVersion(FORGOTTEN_VERSION)));
     }
 
-    /// Gives all voters their votes back if the version is forgotten, and one voter has all the weight. As a
-    /// leader, this server would give these weights a version under which other servers have none.
-    public void forgetOnlyWeight() {
-        EnsembleConfig config = config();
-        if (!hasVersion(config)
-                && config.voterIds().stream().filter(config::mayLead).count() == 1) {
-            update(Configurations.of(new EnsembleConfig(config.members(), config.version())));
-        }
-    }
-
     /// The tree with which this server started says nothing about the ensemble's members.
     public void forgetRecoveredTree() {
         recoveredConfig = "";

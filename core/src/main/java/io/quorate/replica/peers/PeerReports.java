@@ -1,5 +1,8 @@
 package io.quorate.replica.peers;
 
+import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.HistorySummary;
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.PeerReport;
 import io.quorate.replica.Effect;
@@ -20,9 +23,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// What the servers tell each other in their {@link PeerReport}s: the latest recovery, the enrolled voters, the
-/// rejoining servers, and the memory limits. A voter is *enrolled* once it has had a leader's history. Each server
-/// passes on the recovery and the enrolled voters, so that one survivor is enough to know them.
+/// Keeps the {@link Roster}, and what the other servers report of their memory limits, of backups, and of their votes.
 public final class PeerReports {
     /// Bounds the memory for non-members, because any peer can claim any server id.
     private static final int MAX_NON_MEMBERS = 100;
@@ -37,9 +38,6 @@ public final class PeerReports {
     private final GuardSettings guards;
     private final Membership membership;
     private final Outbox outbox;
-    private final Set<ServerId> enrolled = new TreeSet<>();
-    /// The enrolled voters in each member's last report, including those that were no voters here at that time.
-    private final Map<ServerId, List<ServerId>> reportedEnrolled = new TreeMap<>();
 
     /// The other servers whose last report said that they are rejoining.
     private final Set<ServerId> rejoining = new TreeSet<>();
@@ -47,14 +45,10 @@ public final class PeerReports {
     private final Map<ServerId, Long> memoryLimits = new TreeMap<>();
     private Map<ServerId, Long> publishedLimits = Map.of();
     private long ownLimitBytes;
-    private long recoveredEpoch;
-    private long historyId;
+    private Lineage lineage = Lineage.NONE;
     private long lastBackupMillis;
     private long joinedMillis;
     private Roster saved;
-
-    /// The configurations for which this server has last listed itself as an enrolled voter, if it votes in them.
-    private @Nullable Configurations enrolledIn;
 
     public PeerReports(Settings settings, Recovered recovered, Membership membership, Outbox outbox) {
         self = settings.self();
@@ -64,12 +58,13 @@ public final class PeerReports {
         saved = recovered.roster();
         lastBackupMillis = saved.lastBackupMillis();
         // Otherwise an operator has removed or replaced the history on purpose, and has left the roster behind.
-        boolean fitsHistory = !recovered.mayVote() || recovered.currentEpoch() >= Math.max(1, saved.recoveredEpoch());
-        if (fitsHistory && guards.healsFromPeers()) {
-            recoveredEpoch = saved.recoveredEpoch();
-            historyId = saved.historyId();
+        boolean hasHistory =
+                recovered.currentEpoch() > 0 || recovered.tree().zxid().isAfter(Zxid.ZERO);
+        boolean fitsHistory = hasHistory
+                && recovered.currentEpoch() >= saved.lineage().recoveredEpoch();
+        if ((fitsHistory || !recovered.mayVote()) && guards.healsFromPeers()) {
+            lineage = saved.lineage();
             joinedMillis = saved.joinedMillis();
-            enrolled.addAll(saved.enrolledVoters());
         }
     }
 
@@ -87,73 +82,21 @@ public final class PeerReports {
         if (isMember) {
             recordBackup(report.lastBackupMillis(), nowMillis);
         }
-        if (isMember && report.rejoining() && !report.forkOrNone().open() && guards.healsFromPeers()) {
+        HistorySummary history = report.history();
+        if (isMember && report.rejoining() && (history == null || !history.isIntact()) && guards.healsFromPeers()) {
             rejoining.add(from);
         } else {
             rejoining.remove(from);
         }
     }
 
-    /// Records what a member knows about the past of this server's history.
-    public void onRoster(ServerId from, PeerReport report) {
-        onRecovery(report.recoveredEpoch());
-        if (report.recoveredEpoch() == recoveredEpoch) {
-            reportedEnrolled.put(from, report.enrolledVoters());
-            addEnrolledReportedBy(from);
-        }
-    }
-
-    public void onRecovery(long epoch) {
-        if (epoch > recoveredEpoch) {
-            recoveredEpoch = epoch;
-            // If this server already has the recovered history, it must list itself again.
-            enrollLater();
-            enrolled.clear();
-            reportedEnrolled.clear();
-        }
-    }
-
-    /// Lists this server, which has the history of `leader`, as an enrolled voter.
-    public void enroll(@Nullable ServerId leader) {
-        enrolledIn = membership.configurations();
-        if (enrolledIn.voterIds().size() > 1) {
-            addEnrolled(self);
-        }
-        // The leader's report may have come before its configuration. Only voters are sent each change of it.
-        if (leader != null && enrolledIn.isVoter(self)) {
-            addEnrolledReportedBy(leader);
-        }
-    }
-
-    /// Leaves {@link #enroll} to the broadcast phase.
-    public void enrollLater() {
-        enrolledIn = null;
-    }
-
-    @SuppressWarnings("ReferenceEquality") // configurations are immutable, and are replaced when they change
-    public boolean isEnrollmentCurrent() {
-        return enrolledIn == membership.configurations();
-    }
-
-    /// Adds the enrolled voters in the last report of `member`, as far as they are voters now.
-    private void addEnrolledReportedBy(ServerId member) {
-        reportedEnrolled.getOrDefault(member, List.of()).forEach(this::addEnrolled);
-    }
-
-    private void addEnrolled(ServerId server) {
-        if (guards.healsFromPeers() && membership.configurations().isVoter(server)) {
-            enrolled.add(server);
-        }
-    }
-
     /// Persists the roster if it has changed.
     public void save() {
-        enrolled.removeIf(server -> membership.configurations().member(server) == null);
         if (!publishedLimits.equals(memoryLimits)) {
             publishedLimits = Map.copyOf(memoryLimits);
         }
         Map<ServerId, Long> ownLimit = ownLimitBytes == 0 ? Map.of() : Map.of(self, ownLimitBytes);
-        Roster roster = new Roster(recoveredEpoch, enrolled, ownLimit, historyId, lastBackupMillis, joinedMillis);
+        Roster roster = new Roster(lineage, ownLimit, lastBackupMillis, joinedMillis);
         if (!roster.equals(saved)) {
             saved = roster;
             outbox.emit(new Effect.SaveRoster(roster));
@@ -193,41 +136,22 @@ public final class PeerReports {
         joinedMillis = millis;
     }
 
-    public long historyId() {
-        return historyId;
+    public Lineage lineage() {
+        return lineage;
     }
 
-    public void setHistoryId(long millis) {
-        historyId = guards.healsFromPeers() ? millis : 0;
+    public void setLineage(Lineage next) {
+        lineage = guards.healsFromPeers() ? next : Lineage.NONE;
     }
 
-    /// A foreign history replaces this server's, which has reached `epoch`. A later recovery is of the foreign one.
-    public void forgetHistory(long epoch) {
-        if (recoveredEpoch <= epoch) {
-            recoveredEpoch = 0;
-            enrolled.clear();
-            reportedEnrolled.clear();
-        }
-    }
-
-    public PeerReport own(boolean isRejoining, boolean offersId, boolean hidesRecovery) {
+    public PeerReport own(boolean isRejoining, long recoveredEpoch, List<ServerId> enrolledVoters) {
         return new PeerReport(
                 isRejoining && guards.healsFromPeers(),
-                hidesRecovery ? 0 : recoveredEpoch,
-                offersId ? historyId : 0,
+                recoveredEpoch,
                 // An observer's limit does not bind the ensemble.
                 membership.isObserver() ? 0 : ownLimitBytes,
                 lastBackupMillis,
-                List.copyOf(enrolled));
-    }
-
-    /// The epoch with which the latest recovery began; 0 if none is known.
-    public long recoveredEpoch() {
-        return recoveredEpoch;
-    }
-
-    public boolean isEnrolled(ServerId server) {
-        return enrolled.contains(server);
+                enrolledVoters);
     }
 
     public Rejoining rejoining(Rejoin own, boolean abstains, boolean hasLeader) {

@@ -254,8 +254,7 @@ public final class Looking implements Role {
     /// True once, after the grace period. A server without a valid history never enters read-only mode.
     private boolean tryEnterReadOnly() {
         if (!readOnlyDelay.isDue(clock.nowNanos())
-                || context.standing().state().reason() != Rejoin.NONE
-                || context.standing().forks().isOutvoted()
+                || !context.hasFullVote()
                 || context.needsSnapshot()) {
             return false;
         }
@@ -319,11 +318,8 @@ public final class Looking implements Role {
                 election.support(history.currentEpoch(), history.lastLogged(), clock.nowNanos());
             case VotingState.Voting ignored ->
                 election.lookForLeader(history.lastLogged(), history.currentEpoch(), clock.nowNanos());
-            case VotingState.Supporting min -> election.support(min.epoch(), min.zxid(), clock.nowNanos());
-            case VotingState.Abstaining ignored
-            when context.fork().isOpen() -> election.abstainAsFork(clock.nowNanos());
-            case VotingState.Abstaining ignored ->
-                election.lookForLeader(Zxid.UNKNOWN, history.currentEpoch(), clock.nowNanos());
+            case VotingState.Supporting min -> election.support(min.winner().history().epoch(), min.winner().history().last(), clock.nowNanos());
+            case VotingState.Abstaining ignored -> election.abstain(clock.nowNanos());
         }
     }
 

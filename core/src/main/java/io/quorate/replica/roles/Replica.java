@@ -86,6 +86,7 @@ public final class Replica {
     public void start(Event.Tick now, Effects effects) {
         outbox.collectInto(effects);
         clock.set(now.nowNanos(), now.wallMillis());
+        context.standing().start();
         membership.discardUnloggedProposal();
         membership.writeConfigNode();
         transitionTo(role.enter());
@@ -153,7 +154,7 @@ public final class Replica {
 
     private void finishStep(Role next) {
         transitionTo(next);
-        if (context.standing().holdRollCall()) {
+        if (context.standing().review()) {
             transitionTo(Looking.withoutVote(context, pipeline));
         }
         context.disk().check();
@@ -164,7 +165,7 @@ public final class Replica {
         if (role.isBroadcasting()) {
             history.onEstablished();
             context.leaderTimeout().onEstablished();
-            context.standing().announceChanges();
+            context.standing().onBroadcasting();
             reportRestoreResult();
             Tree tree = history.tree();
             if (role instanceof Leading) {
@@ -194,7 +195,7 @@ public final class Replica {
             case Event.ClientDisconnected(var connection) -> pipeline.onDisconnect(connection);
             case Event.NotificationReceived received -> onNotification(received);
             case Event.PeerLost(var peer) -> {
-                context.standing().forks().onPeerLost(peer);
+                context.standing().onPeerLost(peer);
                 context.election().onPeerLost(peer, clock.nowNanos());
             }
             case Event.OracleRead(boolean mayLeadAlone, long readAtNanos) ->
@@ -215,6 +216,11 @@ public final class Replica {
             case Event.AdminCallAnswered(var call, String reply) ->
                 context.adminCalls().onAnswered(call, reply);
             case Event.HandOverRequested(var successor) -> requestHandOver(successor);
+            case Event.RejoinRequested ignored -> {
+                if (context.standing().onRejoinRequested()) {
+                    transitionTo(Looking.withoutVote(context, pipeline));
+                }
+            }
             case Event.PatienceChanged patience -> context.leaderTimeout().onPatienceChanged(patience);
             case Event.BackupTaken ignored -> context.onBackup(false);
             case Event.SettingsReloaded(var settings) -> context.reload(settings, role.isBroadcasting());
@@ -240,12 +246,7 @@ public final class Replica {
         if (role instanceof Looking looking) {
             transitionTo(looking.onReached());
         }
-        if (mayAdoptConfig()) {
-            context.standing().configs().onNotification(from, notification);
-        }
-        if (mayAdoptConfig()
-                && context.standing().configs().accepts(from, notification)
-                && membership.adoptNewerConfig(from, notification)) {
+        if (mayAdoptConfig() && context.standing().memberLists().adopt(from, notification)) {
             // The sender may be a member only now, and reports count only from members.
             if (!acceptReport(from, notification)) {
                 return;
@@ -262,7 +263,7 @@ public final class Replica {
     ///
     /// @return false if this server must ignore the notification
     private boolean acceptReport(ServerId from, ElectionNotification notification) {
-        if (context.standing().onNotification(from, notification, role.isBroadcasting())) {
+        if (context.standing().onNotification(from, notification)) {
             transitionTo(Looking.withoutVote(context, pipeline));
         }
         return !context.standing().ignores(from, notification);

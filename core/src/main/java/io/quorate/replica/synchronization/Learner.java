@@ -2,7 +2,7 @@ package io.quorate.replica.synchronization;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.peer.Fork;
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import io.quorate.protocol.peer.PeerCodec;
@@ -162,9 +162,9 @@ public final class Learner {
 
     /// The LEADERINFO packet for this learner. ZooKeeper gets no further fields: a release that supports 40-bit
     /// counters would read them as the first epoch with such counters.
-    public PeerMessage.LeaderInfo leaderInfo(long epoch, PeerCapabilities leader, long historyId, @Nullable Fork fork) {
+    public PeerMessage.LeaderInfo leaderInfo(long epoch, PeerCapabilities leader, @Nullable Lineage lineage) {
         return supportsFailover()
-                ? new PeerMessage.LeaderInfo(epoch, PeerCodec.PROTOCOL_VERSION, false, leader, historyId, fork)
+                ? new PeerMessage.LeaderInfo(epoch, PeerCodec.PROTOCOL_VERSION, false, leader, lineage)
                 : new PeerMessage.LeaderInfo(epoch, PeerCodec.PROTOCOL_VERSION);
     }
 

@@ -42,7 +42,6 @@ final class Marks {
 
     private boolean hasJoined;
     private boolean hasSynchronized;
-    private final boolean wasStandalone;
 
     /// Whether the own mark is of damaged files, which are not loaded.
     private boolean isDamaged;
@@ -66,8 +65,7 @@ final class Marks {
         }
         Zxid end = end();
         // A standalone server has committed its whole log. Only a standalone ZooKeeper has txns in epoch 0.
-        wasStandalone = marks.containsValue(standaloneMark()) || (end.epoch() == 0 && !end.isEpochStart());
-        if (wasStandalone) {
+        if (marks.containsValue(Mark.ofStandalone(history.currentEpoch())) || (end.epoch() == 0 && !end.isEpochStart())) {
             marks.clear();
             marks.put(self, new Mark(end, 0));
         }
@@ -75,10 +73,6 @@ final class Marks {
         // In a directory that was copied from another server, the roster has that server's time.
         long joined = reports.joinedMillis();
         accounted = new Mark(end, joined == 0 ? 0 : Math.max(joined, own().joinedMillis()));
-    }
-
-    boolean wasStandalone() {
-        return wasStandalone;
     }
 
     /// Whether this server has had a leader's history since its start.
@@ -104,13 +98,8 @@ final class Marks {
         return new Progress(marks, epochs);
     }
 
-    /// One mark covers the whole epoch, so that a standalone server saves no further one.
     Progress toSaveAsStandalone() {
-        return new Progress(Map.of(self, standaloneMark()), epochs);
-    }
-
-    private Mark standaloneMark() {
-        return new Mark(new Zxid(Zxid.startOf(history.currentEpoch() + 1).value() - 1), 0);
+        return new Progress(Map.of(self, Mark.ofStandalone(history.currentEpoch())), epochs);
     }
 
     Progress toReport() {
@@ -162,34 +151,12 @@ final class Marks {
         return changes;
     }
 
-    boolean sharesAnEpochWith(@Nullable Progress theirs) {
-        return theirs != null && !Collections.disjoint(epochs, theirs.epochs());
-    }
-
-    /// Whether both histories have established an epoch with the same number, each on its own.
-    boolean hasOtherRecordOfAnEpoch(@Nullable Progress theirs) {
-        return theirs != null
-                && theirs.epochs().stream()
-                        .anyMatch(start ->
-                                epochs.stream().anyMatch(own -> own.epoch() == start.epoch() && !own.equals(start)));
-    }
-
     /// Whether the last epoch in which this server has txns is a part of the history of `member`.
     boolean isLastEpochKnownTo(@Nullable ServerId member) {
         return member != null
                 && !epochs.isEmpty()
                 && epochs.getLast().epoch() >= history.lastLogged().epoch()
                 && reportedEpochs.getOrDefault(member, List.of()).contains(epochs.getLast());
-    }
-
-    /// Whether this server has a record of its current epoch, but knows no other voter that has been in it.
-    boolean isLastEpochOfOtherVoters() {
-        return !epochs.isEmpty()
-                && epochs.getLast().epoch() == history.currentEpoch()
-                && membership.configurations().voterIds().stream()
-                        .filter(voter -> !voter.equals(self))
-                        .allMatch(voter ->
-                                marks.getOrDefault(voter, Mark.NONE).zxid().epoch() < history.currentEpoch());
     }
 
     /// Whether this server had come further than its files show. True only once for each mark.
@@ -268,8 +235,11 @@ final class Marks {
         isDamaged = false;
     }
 
-    void forgetOthers() {
-        marks.keySet().retainAll(List.of(self));
+    /// This server begins or takes a history with another id.
+    void forgetAll() {
+        forgetOwnHistory();
+        marks.clear();
+        accounted = new Mark(Zxid.ZERO, accounted.joinedMillis());
     }
 
     /// The last txn of this history that is known to be committed; {@link Zxid#ZERO} if there is none.
@@ -295,10 +265,7 @@ final class Marks {
 
     /// Whether the history of `member` lacks {@link #committed}.
     boolean isCommittedMissingOn(ServerId member) {
-        return isMissingOn(member, committed());
-    }
-
-    boolean isMissingOn(ServerId member, Zxid txn) {
+        Zxid txn = committed();
         return txn.isAfter(Zxid.ZERO)
                 && reportedEpochs.getOrDefault(member, List.of()).stream()
                         .anyMatch(theirs -> theirs.excludes(txn, epochs));

@@ -110,7 +110,7 @@ public final class Rollbacks {
     }
 
     /// The history is abandoned, and its committed txns with it.
-    void forgetOwnHistory() {
+    private void forgetOwnHistory() {
         marks.forgetOwnHistory();
         hasRefusedTruncation = false;
         announcer.requestSave();

@@ -1,10 +1,13 @@
 package io.quorate.replica.voting;
 
 import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
-import io.quorate.protocol.peer.HistorySummary;
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.PeerReport;
+import io.quorate.protocol.peer.Progress;
+import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Impasse;
 import io.quorate.replica.Recovered;
@@ -14,39 +17,41 @@ import io.quorate.replica.Settings;
 import io.quorate.replica.history.History;
 import io.quorate.replica.membership.Membership;
 import io.quorate.replica.membership.Oracle;
-import io.quorate.replica.peers.OwnFork;
 import io.quorate.replica.peers.PeerReports;
 import io.quorate.replica.step.Outbox;
 import io.quorate.replica.step.ReplicaClock;
 import io.quorate.replica.voting.VotingState.Abstaining;
+import io.quorate.replica.voting.VotingState.Supporting;
 import io.quorate.replica.voting.VotingState.Voting;
 import io.quorate.session.LocalSessions;
+import io.quorate.model.Sentence;
 import io.quorate.zab.election.Election;
+import io.quorate.zab.quorum.Configurations;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Exchanges reports with the other servers, and derives this server's {@link VotingState} from them.
+/// Exchanges reports with the other servers, and derives this server's {@link VotingState} from them. A method that
+/// returns whether the state has changed asks its caller to look for a leader again.
 ///
 /// A vote counts only if the server is also a voter of the active or the proposed configuration, so never that of an
 /// observer. `Eligibility` and `VoteOrder` decide who can be elected.
 public final class Standing {
-    /// Voters tell a non-voter only what it asks, and its advice must not outlast their wait.
-    private static final long NON_VOTER_ASKS_NANOS = TimeUnit.SECONDS.toNanos(2);
+    /// A server that waits learns only by asking that its advice is out of date.
+    private static final long WAITING_ASKS_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final ServerId self;
+    private final boolean mayBeginByMajority;
     private final History history;
     private final Membership membership;
     private final PeerReports reports;
-    private final OwnFork fork;
-    private final Impasses impasses;
-    private final Abstentions abstentions;
-    private final ForkElection forks;
-    private final ForkConfigs configs;
     private final VotingRight right;
+    private final OwnHistory own;
+    private final Answers answers;
+    private final Verdicts verdicts;
+    private final MemberLists memberLists;
     private final Joining joining;
-    private final Lineage lineage;
     private final Marks marks;
     private final MarkAnnouncer announcer;
     private final Rollbacks rollbacks;
@@ -55,8 +60,13 @@ public final class Standing {
     private final Outbox outbox;
 
     private @Nullable Impasse impasse;
+    private @Nullable Impasse reportedImpasse;
     private PeerReport report = PeerReport.NONE;
-    private boolean isUnannounced;
+    private PeerReport announced = PeerReport.NONE;
+    private @Nullable Configurations reviewedWith;
+    private boolean hasNews;
+    private boolean isLeading;
+    private boolean isServing;
     private boolean hasWrongTree;
 
     public Standing(
@@ -65,7 +75,6 @@ public final class Standing {
             History history,
             Membership membership,
             PeerReports reports,
-            OwnFork fork,
             Oracle oracle,
             LocalSessions localSessions,
             Election election,
@@ -75,59 +84,37 @@ public final class Standing {
         this.history = history;
         this.membership = membership;
         this.reports = reports;
-        this.fork = fork;
         this.election = election;
         this.clock = clock;
         this.outbox = outbox;
+        mayBeginByMajority = (recovered.mayStartEmpty() || recovered.declaredNew()) && !settings.guards().needsAllVotersFirst();
         marks = new Marks(self, recovered, history, membership, reports);
-        right = new VotingRight(self, recovered, history, membership, reports, localSessions, outbox);
-        lineage = new Lineage(settings, recovered.readable(), history, membership, reports, marks, fork, right, clock);
-        if (marks.wasStandalone()) {
-            HistorySummary own = lineage.summary();
-            long historyId = own.origin().historyId();
-            fork.onFoundStandalone(historyId == 0 ? own.origin().oldestMillis() : historyId, own.written());
-        }
-
-        ForkPeers peers = new ForkPeers(self, fork, lineage, membership, clock);
-        forks = new ForkElection(self, recovered, fork, right, lineage, history, membership, reports, peers, oracle);
-        configs = new ForkConfigs(
-                self, fork, forks, peers, history, membership, reports, marks::committed, this::hasYieldedTo);
-        configs.onRecovered(recovered.tree());
-        announcer = new MarkAnnouncer(settings, marks, election, clock, outbox, this::updateSupportAndReport);
+        right = new VotingRight(
+                recovered.mayVote() ? new Voting(recovered.declaredNew()) : new Abstaining(recovered.rejoin()),
+                localSessions,
+                outbox);
+        own = new OwnHistory(settings, recovered.readable(), history, membership, reports, marks, right, clock);
+        answers = new Answers(membership);
+        verdicts = new Verdicts(
+                own, answers, right, marks, membership, oracle, recovered.mayStartEmpty() || recovered.declaredNew(), mayBeginByMajority);
+        memberLists = new MemberLists(own, answers, right, membership);
+        announcer = new MarkAnnouncer(settings, marks, election, clock, outbox, this::updateReport);
         rollbacks = new Rollbacks(settings, marks, history, election, clock, outbox, announcer);
-        abstentions = new Abstentions(
-                self, history, membership, reports, fork, right, lineage, marks, announcer, rollbacks, election);
         joining = new Joining(
-                settings,
-                right,
-                lineage,
-                marks,
-                rollbacks,
-                fork,
-                forks,
-                configs,
-                reports,
-                history,
-                membership,
-                election,
-                outbox,
-                this::publish);
-        impasses = new Impasses(
-                self,
-                recovered.mayStartEmpty(),
-                history,
-                membership,
-                election,
-                fork,
-                forks,
-                peers,
-                lineage,
-                right,
-                announcer,
-                this::report,
-                this::publish);
-        forks.review();
-        updateSupportAndReport();
+                own, answers, right, marks, rollbacks, history, membership, election, outbox, this::publish);
+    }
+
+    /// Call once, before the first election.
+    public void start() {
+        own.onStart();
+        // Weights that make an empty server a quorum are left over from a recovery.
+        boolean hasLeftOverWeights = Membership.hasVersion(membership.config())
+                && membership.config().voterIds().size() > 1
+                && membership.config().isQuorum(List.of(self));
+        if (rollbacks.isEnabled() && isEmptyVoter() && (!mayBeginByMajority || hasLeftOverWeights)) {
+            right.awaitRollCall();
+        }
+        updateReport();
     }
 
     public VotingState state() {
@@ -138,12 +125,16 @@ public final class Standing {
         return announcer;
     }
 
-    public ForkConfigs configs() {
-        return configs;
+    public MemberLists memberLists() {
+        return memberLists;
     }
 
-    public ForkElection forks() {
-        return forks;
+    public Joining joining() {
+        return joining;
+    }
+
+    public Rollbacks rollbacks() {
+        return rollbacks;
     }
 
     /// Whether this server's tree is known to differ from its last leader's. As a leader it would spread that tree.
@@ -155,136 +146,252 @@ public final class Standing {
         hasWrongTree = isWrong;
     }
 
-    public Joining joining() {
-        return joining;
-    }
+    // ---- the reports of the others
 
-    public Rollbacks rollbacks() {
-        return rollbacks;
-    }
-
-    // ---- losing the vote
-
-    /// @param isBroadcasting whether this server has the history of its leader
-    /// @return whether the state has changed, so that the server must look for a leader again
-    public boolean onNotification(ServerId from, ElectionNotification notification, boolean isBroadcasting) {
-        boolean hadSurvivor = forks.servingSurvivor() != null;
-        if (isOtherMember(from)) {
-            lineage.onNotification(from, notification);
-            forks.onNotification(from, notification);
-            if (isBroadcasting && from.equals(election.leader()) && joining.knowsItsLeader()) {
-                lineage.adoptIdOf(from);
-            }
-        }
-        // The votes that have arrived before the survivor's notification must not count either.
-        return onReport(from, notification.report(), lineage.summaryOf(from))
-                || (!hadSurvivor && forks.servingSurvivor() != null);
-    }
-
-    /// Like {@link #onNotification}.
-    public boolean onLearnerInfo(PeerMessage.LearnerInfo info) {
-        return onReport(info.server(), info.report(), lineage.summaryIn(info.report()));
-    }
-
-    private boolean onReport(ServerId from, PeerReport theirs, @Nullable HistorySummary theirHistory) {
+    /// @return whether the state has changed
+    public boolean onNotification(ServerId from, ElectionNotification notification) {
         VotingState before = state();
-        boolean wasOutvoted = forks.isOutvoted();
-        reports.onReport(from, theirs, clock.wallMillis());
+        reports.onReport(from, notification.report(), clock.wallMillis());
         if (rollbacks.isEnabled() && isOtherMember(from)) {
-            if (fork.isOpen() && !right.isRejoining() && !forks.isSharedBy(from)) {
-                abstentions.onReportOutsideFork(from, theirs);
-            } else {
-                abstentions.onReportOfMember(from, theirs, theirHistory);
+            answers.onNotification(from, notification, own.answer());
+            Answer sender = answers.of(from);
+            if (sender != null && notification.state() != ServerState.LOOKING) {
+                obeyRecovery(sender, notification.report());
             }
-            reviewForks();
+            onReport(from, sender, notification.report());
+        }
+        judge(election.isSearching());
+        return !state().equals(before);
+    }
+
+    /// @return whether the state has changed
+    public boolean onLearnerInfo(PeerMessage.LearnerInfo info) {
+        VotingState before = state();
+        reports.onReport(info.server(), info.report(), clock.wallMillis());
+        if (rollbacks.isEnabled() && isOtherMember(info.server())) {
+            onReport(info.server(), Answer.of(info.server(), info.report()), info.report());
+        }
+        // ZooKeeper may get its copy before it is a member. A backup connects as an observer.
+        if (info.report().lineage() == null && (!info.observer() || isOtherMember(info.server()))) {
+            own.onZooKeeperHasCopy();
         }
         publish();
-        return !state().equals(before) || wasOutvoted != forks.isOutvoted();
+        return !state().equals(before);
     }
 
-    /// A learner keeps the vote with which it has chosen its leader.
-    private void reviewForks() {
-        if (election.isSearching() || (fork.isOpen() && lineage.isLeading() && !announcer.isBroadcasting())) {
-            forks.review();
-        }
-    }
-
-    private void endForkIfShared() {
-        if (fork.isOpen() && membership.isReconfigurable() && announcer.isBroadcasting()) {
-            configs.endForkIfShared();
-        }
-    }
-
-    private boolean hasYieldedTo(PeerReport leaders) {
-        return (forks.isOutvoted() && !forks.guardsWrites())
-                || (state().reason() == Rejoin.SUPERSEDED && lineage.isForeign(lineage.summaryIn(leaders)));
-    }
-
-    /// Whether this server must ignore a notification, as an election with it would overwrite one of two histories.
-    public boolean ignores(ServerId from, ElectionNotification notification) {
-        HistorySummary sender =
-                isOtherMember(from) ? lineage.summaryOf(from) : lineage.summaryIn(notification.report());
-        boolean isForeign = state() instanceof Voting
-                && election.isSearching()
-                && (votesWithForeign(sender)
-                        || votesWithForeign(
-                                lineage.summaryOf(notification.vote().leader())));
-        return isForeign || (election.isSearching() && forks.ignores(from, notification));
-    }
-
-    /// Whether a learner has taken part in the election without knowing that its history is foreign.
-    public boolean rejects(PeerMessage.LearnerInfo info) {
-        return votesWithForeign(lineage.summaryIn(info.report())) || forks.rejects(info);
-    }
-
-    private boolean votesWithForeign(@Nullable HistorySummary theirs) {
-        return theirs != null && theirs.votes() && lineage.isForeign(theirs);
+    public void onPeerLost(ServerId peer) {
+        answers.onLost(peer);
+        hasNews = true;
     }
 
     private boolean isOtherMember(ServerId server) {
         return !server.equals(self) && membership.configurations().member(server) != null;
     }
 
-    // ---- regaining the vote without a leader
+    private boolean isEmptyVoter() {
+        return right.reason() == Rejoin.NONE
+                && own.isEmpty()
+                && membership.configurations().isVoter(self);
+    }
 
-    /// Holds a roll call if one is needed, and reports what this server waits for. Returns the same as
-    /// {@link #onNotification}.
-    public boolean holdRollCall() {
+    private void obeyRecovery(Answer sender, PeerReport theirs) {
+        if (theirs.recoveredEpoch() > 0 && !sender.history().isGivenUp() && sender.replaces(own.answer())) {
+            String cause = "Server %s serves the recovery in epoch %d, in which this server has not taken part";
+            right.giveUp(own.answer(), sender, cause.formatted(sender.server(), theirs.recoveredEpoch()));
+        }
+    }
+
+    private void onReport(ServerId from, @Nullable Answer sender, PeerReport theirs) {
+        Progress progress = theirs.progress();
+        boolean isForeign = sender != null && (sender.isForeignTo(own.answer()) || sender.history().isGivenUp());
+        // The marks of a foreign history are of other servers with the same ids.
+        announcer.onReport(from, isForeign && progress != null ? Progress.NONE : progress);
+        if (sender == null) {
+            return;
+        }
+        if (!isForeign && own.lineage().id() == sender.lineage().id() && sender.lineage().hasHadZooKeeper()) {
+            own.onZooKeeperHasCopy();
+        }
+        // A server that has its leader's history ignores its mark, because it lacks nothing.
+        Progress.Mark mark = isForeign || progress == null || isServing ? Progress.Mark.NONE : progress.markOf(self);
+        boolean hasLostTxns = marks.takeProofOfRollback(mark) && right.reason() == Rejoin.NONE && !right.isConfirmed();
+        boolean hasData = membership.configurations().isVoter(from)
+                && (sender.history().isGivenUp() ? sender.history().written() : sender.history().hasTxns());
+        if (isEmptyVoter() && (hasData || hasLostTxns)) {
+            right.abstain(Rejoin.EMPTY);
+            outbox.explain(Sentence.of("is empty, and %s has data: votes once it has a leader's history", from));
+        } else if (hasLostTxns && !own.isEmpty()) {
+            right.abstain(Rejoin.OUTDATED);
+            outbox.warn(
+                    "This server has gone back in time: server %s knows a later state of it, at zxid %s, so its data directory is an older copy. It serves no clients and cannot lead until it has a leader's history"
+                            .formatted(from, mark.zxid()));
+        }
+    }
+
+    // ---- the verdict
+
+    /// Call after each step.
+    ///
+    /// @return whether the state has changed
+    public boolean review() {
         VotingState before = state();
-        Impasse found = impasses.find();
-        if (found == null && hasWrongTree && election.isSearching()) {
-            found = new Impasse(Impasse.Cause.WRONG_TREE, List.of(self), self, history.lastLogged());
+        if (hasNews || election.isSearching()) {
+            judge(election.isSearching());
         }
-        if (found != null
-                && election.isSearching()
-                && (membership.isObserver()
-                        || found.cause() == Impasse.Cause.SERVES_ALONE
-                        || found.cause() == Impasse.Cause.RECOVERED_ALONE)) {
-            election.resendWithin(NON_VOTER_ASKS_NANOS, clock.nowNanos());
+        if (impasse != null && election.isSearching() && impasse.cause() != Impasse.Cause.WRONG_TREE) {
+            election.resendWithin(WAITING_ASKS_NANOS, clock.nowNanos());
         }
-        if (!Objects.equals(found, impasse)) {
-            impasse = found;
-            outbox.emit(new Effect.ImpasseChanged(found));
+        if (!Objects.equals(impasse, reportedImpasse)) {
+            reportedImpasse = impasse;
+            outbox.emit(new Effect.ImpasseChanged(impasse));
         }
         return !state().equals(before);
     }
 
-    /// This server begins to lead, or to look for a leader.
-    public void setLeading(boolean leading) {
-        lineage.setLeading(leading);
-        if (!leading && rollbacks.isEnabled()) {
-            endForkIfShared();
-            forks.review();
+    /// A learner keeps the vote with which it has chosen its leader.
+    private void judge(boolean isLooking) {
+        hasNews = false;
+        impasse = null;
+        if (rollbacks.isEnabled() && isLooking) {
+            impasse = verdicts.whileLooking(history.isIdle());
+        } else if (rollbacks.isEnabled() && isLeading && verdicts.mustLeaderStop()) {
+            right.limitTo(new Abstaining(right.reason()));
+        } else if (rollbacks.isEnabled() && isServing) {
+            nameHistory();
+            impasse = verdicts.whileServing(election.vote().leader());
         }
-        if (leading) {
-            rollbacks.onJoining();
+        if (impasse == null && hasWrongTree && isLooking) {
+            impasse = new Impasse(Impasse.Cause.WRONG_TREE, List.of(self), self, history.lastLogged());
         }
         publish();
     }
 
-    // ---- reports
+    /// Gives ZooKeeper's data an id. The leader draws it only when no voter can have another one.
+    private void nameHistory() {
+        if (own.lineage().id() != 0) {
+            return;
+        }
+        List<Answer> side = answers.sideOf(election.vote().leader()).stream()
+                .filter(other -> !other.isZooKeeper() && other.history().votes())
+                .toList();
+        Answer named = side.stream()
+                .filter(other -> other.lineage().id() != 0 && !other.isForeignTo(own.answer()))
+                .findFirst()
+                .orElse(null);
+        if (named != null) {
+            own.adopt(named.lineage());
+        } else if (isLeading
+                && side.size() + 1 == membership.configurations().voterIds().size()) {
+            own.drawId();
+            own.onZooKeeperHasCopy();
+        }
+    }
 
-    /// What this server tells the others.
+    /// The operator's `quorate rejoin`.
+    ///
+    /// @return whether the state has changed
+    public boolean onRejoinRequested() {
+        boolean waits = impasse != null && election.isSearching() && impasse.awaitsRejoinOf(self);
+        boolean isDone = waits || right.reason() == Rejoin.SUPERSEDED;
+        if (waits) {
+            right.giveUp(own.answer(), own.answer(), "An operator has run quorate rejoin");
+            publish();
+        }
+        outbox.emit(new Effect.RejoinAnswered(
+                isDone ? null : isServing ? "it serves clients" : "it does not wait for another history"));
+        return waits;
+    }
+
+    /// Whether this server must ignore a notification, as an election with it would overwrite one of two histories.
+    public boolean ignores(ServerId from, ElectionNotification notification) {
+        if (!rollbacks.isEnabled()
+                || !election.isSearching()
+                || !membership.configurations().isVoter(from)
+                || notification.vote().zxid().equals(Zxid.UNKNOWN)) {
+            return false;
+        }
+        Answer candidate = answers.of(notification.vote().leader());
+        if (notification.state() != ServerState.LOOKING) {
+            boolean waits = impasse != null && impasse.cause() == Impasse.Cause.OTHER_HISTORY;
+            return waits || (candidate != null && own.answer().staysApartFrom(candidate));
+        }
+        Answer wanted = state() instanceof Supporting support ? support.winner() : own.answer();
+        Answer sender = answers.of(from);
+        return (candidate != null && candidate.isForeignTo(wanted))
+                || (sender != null && sender.history().votes() && sender.isForeignTo(wanted));
+    }
+
+    /// Whether a learner has chosen this leader without knowing that it has another history.
+    public boolean rejects(PeerMessage.LearnerInfo info) {
+        Answer learner = Answer.of(info.server(), info.report());
+        return learner != null
+                && rollbacks.isEnabled()
+                && learner.isForeignTo(own.answer())
+                && (learner.history().votes() || learner.staysApartFrom(own.answer()));
+    }
+
+    /// The same for ZooKeeper, whose FOLLOWERINFO does not show its history. It must not count for the first quorum.
+    public boolean rejects(ServerId learner, PeerMessage.AckEpoch ack) {
+        Answer known = answers.of(learner);
+        return (known == null || known.isZooKeeper())
+                && ack.currentEpoch().isPresent()
+                && own.lineage().origin() != Lineage.Origin.RECOVERY
+                && Answer.ofZooKeeper(learner, ack.currentEpoch().getAsLong(), ack.lastZxid())
+                        .staysApartFrom(own.answer());
+    }
+
+    // ---- changes of role
+
+    /// This server begins to lead, or to look for a leader.
+    public void setLeading(boolean leading) {
+        isLeading = leading;
+        isServing = false;
+        if (leading) {
+            rollbacks.onJoining();
+        }
+        judge(!leading);
+    }
+
+    /// This server leads `epoch`, and has not adopted it yet.
+    public void beforeLeading(long epoch) {
+        own.beforeLeading(epoch);
+        publish();
+    }
+
+    /// This server has a leader's history and epoch on disk.
+    public void onSynchronized() {
+        isServing = true;
+        right.onSynchronized();
+        verdicts.onSynchronized();
+        answers.onSynchronized(own.answer());
+        rollbacks.onSynchronized();
+        own.onMembers();
+        hasNews = true;
+        publish();
+    }
+
+    /// Call after each step of the broadcast phase. Without an election, the others would not get a changed report.
+    @SuppressWarnings("ReferenceEquality") // configurations and reports are immutable, and are replaced
+    public void onBroadcasting() {
+        if (reviewedWith != membership.configurations()) {
+            reviewedWith = membership.configurations();
+            own.onMembers();
+            publish();
+        }
+        if (announced == report) {
+            return;
+        }
+        if (!Objects.equals(announced.lineage(), report.lineage()) || announced.recoveredEpoch() != report.recoveredEpoch()) {
+            election.notifier().announceStateToObservers();
+        }
+        if (!announced.with(false, null, null, announced.lineage()).equals(report.with(false, null, null, report.lineage()))) {
+            election.notifier().announceState();
+        }
+        announced = report;
+    }
+
+    // ---- this server's report
+
     public PeerReport report() {
         return report;
     }
@@ -292,49 +399,28 @@ public final class Standing {
     /// Saves the roster, and updates what depends on it.
     public void publish() {
         reports.save();
-        fork.save();
-        updateSupportAndReport();
+        updateReport();
     }
 
-    private void updateSupportAndReport() {
-        right.updateSupport();
-        PeerReport current = reports.own(
-                state() instanceof Abstaining, state() instanceof Voting && lineage.offersId(), forks.hidesRecovery());
-        isUnannounced |= !current.equals(report.with(false, null, null).withFork(null));
-        report = rollbacks.isEnabled()
-                ? current.with(state().reason() == Rejoin.OUTDATED, marks.toReport(), lineage.summary())
-                        .withFork(fork.reported())
-                : current;
+    private void updateReport() {
+        Lineage lineage = own.lineage();
+        boolean votes = state() instanceof Voting;
+        // Each server that hears of a recovery obeys it, so a recovery is reported only once it has served.
+        long recoveredEpoch = votes && (isServing || !lineage.isNew()) ? lineage.recoveredEpoch() : 0;
+        List<ServerId> enrolled = votes && own.hasTxns() && !lineage.isNew()
+                ? membership.config().voterIds()
+                : List.of();
+        report = reports.own(state() instanceof Abstaining, recoveredEpoch, rollbacks.isEnabled() ? enrolled : List.of());
+        if (rollbacks.isEnabled()) {
+            Answer answer = own.answer(verdicts.isDisputed());
+            report = report.with(right.reason() == Rejoin.OUTDATED, marks.toReport(), answer.history(), answer.lineage());
+        }
         election.notifier().setReport(report);
-        election.notifier().setHidesConfigVersion(configs.hidesVersion());
-    }
-
-    /// Sends a changed report to the other voters. Without an election they would not get it.
-    public void announceChanges() {
-        if (!reports.isEnrollmentCurrent()) {
-            endForkIfShared();
-            // A reconfiguration can make this server a voter, or one of several, without a new synchronization.
-            reports.enroll(election.leader());
-            publish();
-            isUnannounced |= !report.enrolledVoters().isEmpty();
-        }
-        if (fork.isOpen()
-                && rollbacks.isEnabled()
-                && fork.current().written()
-                && !report.forkOrNone().written()) {
-            // The other members of a fork may follow another leader, and must report that it lacks this write.
-            publish();
-            isUnannounced = true;
-            election.notifier().announceStateToObservers();
-        }
-        if (isUnannounced) {
-            isUnannounced = false;
-            election.notifier().announceState();
-        }
+        election.notifier().setHidesConfigVersion(memberLists.hidesVersion());
     }
 
     /// @param hasLeader whether this server is in the broadcast phase, so that a quorum evidently exists
     public Rejoining rejoining(boolean hasLeader) {
-        return reports.rejoining(state().reason(), right.isRejoining() && state() instanceof Abstaining, hasLeader);
+        return reports.rejoining(right.reason(), right.reason() != Rejoin.NONE && state() instanceof Abstaining, hasLeader);
     }
 }

@@ -1,14 +1,13 @@
 package io.quorate.replica.voting;
 
 import io.quorate.model.ServerId;
-import io.quorate.model.Zxid;
 import io.quorate.replica.Rejoin;
 import java.util.List;
 
-/// A server's right to vote. {@link Transition} lists the changes; the argument is in `docs/decisions/healing.md`.
+/// A server's right to vote. The rules are in `docs/decisions/histories.md`.
 public sealed interface VotingState {
 
-    /// Why the server is rejoining. An intact fork that does not vote has {@link Rejoin#NONE}.
+    /// Why the server is rejoining. A server with intact files has {@link Rejoin#NONE}, even if it does not vote.
     Rejoin reason();
 
     /// The server votes with its own history, and may lead.
@@ -21,12 +20,12 @@ public sealed interface VotingState {
         }
     }
 
-    /// The server may lack txns that it has acknowledged. It follows only a leader that the others have confirmed.
+    /// The server casts no vote. It follows only a leader that the others have confirmed.
     record Abstaining(Rejoin reason) implements VotingState {}
 
-    /// The server cannot lead, and votes only for a history that has reached `epoch` and `zxid`. Such a history has all
-    /// that this server has acknowledged and that still exists.
+    /// The server cannot lead, and votes only for the history of `winner`, or a later state of it. Such a history has
+    /// all that this server has acknowledged in it, as far as that still exists.
     ///
-    /// @param rollCall the voters among which that history is the best; empty if no roll call has chosen it
-    record Supporting(Rejoin reason, long epoch, Zxid zxid, List<ServerId> rollCall) implements VotingState {}
+    /// @param voters those among which the winner was chosen
+    record Supporting(Rejoin reason, Answer winner, List<ServerId> voters) implements VotingState {}
 }

@@ -1,23 +1,26 @@
-/// Which servers may vote, and which history counts. Start at `VotingState` and `Transition`.
+/// Which servers may vote, and which history counts. `docs/decisions/histories.md` has the rules.
 ///
-/// `Standing` receives and sends the reports, and `Abstentions` judges them. `VotingRight` changes the state, and
-/// `Joining` takes a leader's history. `ForkElection` limits the vote of a server that has begun an epoch alone.
+/// | class | job |
+/// | --- | --- |
+/// | `Standing` | receives and sends the reports, and calls the others |
+/// | `OwnHistory`, `Answers` | what this server has, and what the others have |
+/// | `Answer`, `Electorate`, `RollCall` | compare histories, and change nothing |
+/// | `Verdicts`, `VotingRight` | decide and keep this server's `VotingState` |
+/// | `Joining`, `MemberLists` | take a leader's history and member list |
+/// | `Marks`, `MarkAnnouncer`, `Rollbacks` | notice an older copy of a directory |
 ///
 /// Storage commands become durable in the order in which they are emitted. A learner relies on this sequence:
 ///
 /// | on | the learner saves, in this order | and then sends |
 /// | --- | --- | --- |
-/// | a report that takes its vote | the rejoin marker; the roster | |
 /// | LEADERINFO | the marker, if it is rejoining; the time of joining; `acceptedEpoch` | ACKEPOCH |
-/// | LEADERINFO, as a discarded fork | the marker; an empty snapshot; lower epochs; no fork | ACKEPOCH |
-/// | DIFF, TRUNC or SNAP | the leader's fork, if that is open; its history id, if the learner has no txns | |
-/// | a snapshot | the marker, if its files are foreign; the note of lost writes; the id; the snapshot | |
-/// | NEWLEADER | all txns; the leader's fork; `currentEpoch` | ACK |
-/// | `currentEpoch` is durable | the removal of the marker; itself in the roster | |
-/// | UPTODATE | the final history id of a first leader | |
+/// | LEADERINFO, if it has given up | the note of lost writes; an empty snapshot; lower epochs; the marker | ACKEPOCH |
+/// | DIFF, TRUNC or SNAP | the leader's lineage, if the learner has no txns | |
+/// | NEWLEADER | all txns; the leader's lineage; `currentEpoch` | ACK |
+/// | `currentEpoch` is durable | the removal of the marker | |
 ///
-/// The marker precedes the roster, because a start ignores a roster that does not fit the history of a voting
-/// server. The marker precedes the txns, because a part of a history would look like a whole one after a crash.
+/// The marker precedes the txns, because a part of a history would look like a whole one after a crash. The id
+/// precedes them, so that no txn is ever on a disk under another history's id.
 @NullMarked
 package io.quorate.replica.voting;
 

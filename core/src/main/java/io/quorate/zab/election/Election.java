@@ -114,27 +114,27 @@ public final class Election {
 
     /// Starts a new round. The server votes for itself or, if it is not a voter, for no candidate.
     ///
-    /// @param lastZxid the last durable zxid, or {@link Zxid#UNKNOWN} if this server must not vote
+    /// @param lastZxid the last durable zxid
     public void lookForLeader(Zxid lastZxid, long currentEpoch, long nowNanos) {
         eligibility.reset(null);
-        beginSearch(lastZxid, currentEpoch, false, nowNanos);
+        beginSearch(lastZxid, currentEpoch, nowNanos);
     }
 
-    /// Starts a new round in which a fork does not vote. It hides its epoch, which ZooKeeper before 3.6 would
+    /// Starts a new round in which this server does not vote. It hides its epoch, which ZooKeeper before 3.6 would
     /// adopt.
-    public void abstainAsFork(long nowNanos) {
+    public void abstain(long nowNanos) {
         eligibility.reset(null);
-        beginSearch(Zxid.UNKNOWN, 0, true, nowNanos);
+        beginSearch(Zxid.UNKNOWN, 0, nowNanos);
     }
 
     /// Starts a new round in which the server is no candidate, and votes only for a history that has reached
     /// `epoch` and `zxid`.
     public void support(long epoch, Zxid zxid, long nowNanos) {
         eligibility.reset(new Vote(NO_CANDIDATE, zxid, 0, epoch));
-        beginSearch(Zxid.ZERO, 0, false, nowNanos);
+        beginSearch(Zxid.ZERO, 0, nowNanos);
     }
 
-    private void beginSearch(Zxid lastZxid, long currentEpoch, boolean isFork, long nowNanos) {
+    private void beginSearch(Zxid lastZxid, long currentEpoch, long nowNanos) {
         state = ServerState.LOOKING;
         searching = true;
         alone = false;
@@ -156,12 +156,9 @@ public final class Election {
         } else if (mayVote()) {
             output.explain(Sentence.of(
                     "round %d: votes for itself (history up to zxid %s of epoch %d)", round, lastZxid, currentEpoch));
-        } else if (isFork) {
-            output.explain(Sentence.of(
-                    "has run alone, or was restored or recovered: first compares its history with the others'"));
         } else {
             output.explain(
-                    Sentence.of("may have lost data, and does not vote: waits for the others to elect a leader"));
+                    Sentence.of("does not vote yet: compares its history with the others', or follows their leader"));
         }
         propose(initial);
         countVotes(nowNanos);
@@ -374,7 +371,7 @@ public final class Election {
     /// A server that has just begun to support a history has started a new round, and has forgotten this server's vote.
     private void answerSupporter(ServerId from, ElectionNotification notification) {
         HistorySummary theirs = notification.report().history();
-        if ((notification.report().recoveredEpoch() > 0 || (theirs != null && !theirs.votes()))
+        if (theirs != null && !theirs.votes()
                 && notification.vote().leader().equals(NO_CANDIDATE)
                 && notification.state() == ServerState.LOOKING
                 && proposal.leader().equals(self)

@@ -16,24 +16,13 @@ public final class ImpasseAdvice {
                         "Start the missing voters (%s): they may have writes that the others lack. If they are lost for good, %s",
                         servers, command(impasse));
             case DIFFERENT_HISTORIES ->
-                Sentence.of(
-                        "Servers %s have writes of different histories. Stop the server whose data you need, run quorate recover ZOO_CFG --keep-members there, and start it. The other histories are kept aside, and are no longer served.",
-                        servers);
+                Sentence.of("Servers %s have writes of different histories. Run quorate rejoin for all sides but one.", servers);
             case DAMAGED_FILES ->
                 Sentence.of(
                         "The newest data is in damaged files. To go on from what can be read, %s", command(impasse));
-            case FORKED ->
-                Sentence.of(
-                        "Choose which data to keep. To keep the ensemble's data, stop the waiting servers (%s), move their version-2 aside in dataDir and dataLogDir, and start them with the ensemble's configuration. To keep the data of a waiting voter, do that on all other servers.",
-                        servers);
-            case RECOVERED_ALONE ->
-                Sentence.of(
-                        "Server %s was recovered, and serves as the only voter. To let the other servers join, put its zoo.cfg.before-recovery-EPOCH back as zoo.cfg, and restart it.",
-                        servers);
+            case OTHER_HISTORY -> Sentence.of("Run quorate rejoin for the servers %s.", servers);
             case SERVES_ALONE ->
-                Sentence.of(
-                        "Server %s serves as the only voter, with all writes of this server and later ones. To add this server again, stop it, move its version-2 aside in dataDir and dataLogDir, start it, and run reconfig -add. To go on without the later writes, stop server %s.",
-                        servers, servers);
+                Sentence.of("Server %s serves as the only voter. Give it the ensemble's member list, and restart it.", servers);
             case WRONG_TREE ->
                 Sentence.of(
                         "This server's znodes differ from its last leader's, so it does not lead. Start the other voters. To let it lead with what its files contain, restart it.");

@@ -15,7 +15,7 @@ public record RejoiningCheck(Supplier<Rejoining> state, Supplier<@Nullable Impas
     @Override
     public List<Condition> evaluate() {
         Impasse impasse = impasses.get();
-        if (impasse != null && impasse.cause() == Impasse.Cause.FORKED) {
+        if (impasse != null && impasse.cause() == Impasse.Cause.OTHER_HISTORY) {
             return List.of(ConditionKind.REJOINING.with(
                     Sentence.of(
                             "Servers that have acknowledged writes without the ensemble do not join it: %s.",

@@ -2,65 +2,83 @@ package io.quorate.runtime.disk;
 
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.Fork;
+import io.quorate.protocol.peer.Lineage;
+import io.quorate.protocol.peer.Progress;
+import io.quorate.replica.Roster;
 import io.quorate.storage.StorageFailure;
-import io.quorate.storage.directory.ChecksummedFile;
-import io.quorate.storage.directory.RejoinFiles;
+import io.quorate.storage.directory.DataDirectory;
 import java.util.HashMap;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/// The replica's {@link Fork} in the file `fork`. For the storage thread only.
-public record ForkFile(ChecksummedFile file) {
-    private static final Logger LOG = LoggerFactory.getLogger(RejoinFiles.class);
+/// Turns the files `fork` and `roster` of release 0.6.0 into a {@link Lineage}.
+public final class ForkFile {
+    private ForkFile() {}
 
-    /// A damaged file is removed: it may be of a fork that ended long ago, and must not take an intact server's
-    /// vote.
-    public Fork read() {
+    /// The roster of a directory of any release. It changes no file.
+    public static Roster rosterOf(DataDirectory directory, long currentEpoch) {
+        RosterFile.Content content = new RosterFile(directory.rosterFile()).readContent();
+        Roster roster = content.roster();
+        Fork fork = read(directory);
+        if (content.hasOrigin() && fork.equals(Fork.NONE)) {
+            return roster;
+        }
+        Lineage before = roster.lineage();
+        if (directory.progress().read().marks().containsValue(Progress.Mark.ofStandalone(currentEpoch))) {
+            return roster.withLineage(Lineage.shared(before.id()).withOrigin(Lineage.Origin.STANDALONE, currentEpoch));
+        }
+        boolean isOpen = currentEpoch >= fork.firstEpoch() && currentEpoch <= fork.lastEpoch();
+        if (fork.open() && isOpen) {
+            // After a crash in the migration, the roster has the result already.
+            boolean isMigrated = content.hasOrigin() && before.aloneEpoch() == fork.lastEpoch();
+            return isMigrated ? roster : roster.withLineage(fork.lineage(before.id(), before.recoveredEpoch()));
+        }
+        if (content.hasOrigin() || roster.equals(Roster.EMPTY)) {
+            return roster;
+        }
+        // A server that has only heard of a recovery has no part in it.
+        long recoveredEpoch = before.recoveredEpoch();
+        return roster.withLineage(Fork.NONE.lineage(before.id(), currentEpoch < recoveredEpoch ? 0 : recoveredEpoch));
+    }
+
+    /// Saves the lineage in the roster, and removes `fork`.
+    static Roster migrate(DataDirectory directory) {
+        RosterFile file = new RosterFile(directory.rosterFile());
+        Roster roster = rosterOf(directory, directory.epochs().current());
+        if (!roster.equals(file.read())) {
+            file.write(roster);
+        }
+        directory.forkFile().delete();
+        return roster;
+    }
+
+    /// A damaged file counts as none: it may be of a fork that ended long ago.
+    private static Fork read(DataDirectory directory) {
         try {
-            String text = file.read();
+            String text = directory.forkFile().read();
             return text == null ? Fork.NONE : parse(text);
-        } catch (NumberFormatException malformed) {
-            LOG.warn("{} is malformed; removing it", file);
+        } catch (NumberFormatException _) {
+            return Fork.NONE;
         } catch (StorageFailure failure) {
             if (!failure.isDamage()) {
                 throw failure;
             }
-            LOG.warn("{}; removing it", failure.getMessage());
+            return Fork.NONE;
         }
-        file.delete();
-        return Fork.NONE;
     }
 
-    /// Returns once the record is durable.
-    public void write(Fork fork) {
-        if (fork.name() == 0) {
-            file.delete();
-            return;
-        }
-        file.write("name " + fork.name() + "\nkind " + fork.kind() + "\nfirstEpoch " + fork.firstEpoch()
-                + "\nlastEpoch "
-                + fork.lastEpoch() + "\nbaseEpoch " + fork.baseEpoch() + "\nbaseZxid "
-                + fork.baseZxid().value()
-                + "\nhasBase " + fork.hasBase() + "\nwritten " + fork.written() + "\nopen " + fork.open()
-                + "\nlastWrite " + fork.lastWrite().value() + "\n");
-    }
-
-    /// A later release may add lines.
     private static Fork parse(String text) {
         Map<String, String> values = new HashMap<>();
         text.lines().map(line -> line.split(" ", 2)).forEach(words -> values.put(words[0], words[words.length - 1]));
         return new Fork(
                 number(values, "name"),
-                Fork.kindOf(values.getOrDefault("kind", "")),
+                values.getOrDefault("kind", ""),
                 number(values, "firstEpoch"),
                 number(values, "lastEpoch"),
                 number(values, "baseEpoch"),
                 new Zxid(number(values, "baseZxid")),
                 "true".equals(values.get("hasBase")),
                 "true".equals(values.get("written")),
-                "true".equals(values.get("open")),
-                new Zxid(Long.parseLong(values.getOrDefault("lastWrite", "0"))));
+                "true".equals(values.get("open")));
     }
 
     private static long number(Map<String, String> values, String key) {

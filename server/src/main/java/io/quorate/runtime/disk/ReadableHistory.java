@@ -5,7 +5,6 @@ import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.replica.Recovered;
-import io.quorate.replica.voting.Lineage;
 import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
@@ -60,14 +59,13 @@ public record ReadableHistory(Tree tree, @Nullable Instant lastChange, List<Stri
     }
 
     /// What can be read in a directory that has failed to load. Changes no file.
-    static Recovered.ReadablePart partOf(DataDirectory damaged) {
+    static Zxid lastZxidOf(DataDirectory damaged) {
         try {
-            Tree tree = readDamaged(new OverlayDisk(damaged.disk()), damaged, TtlForms.MARKED, "")
-                    .tree();
-            return new Recovered.ReadablePart(
-                    tree.zxid(), Lineage.originOf(0, tree).oldestMillis());
+            return readDamaged(new OverlayDisk(damaged.disk()), damaged, TtlForms.MARKED, "")
+                    .tree()
+                    .zxid();
         } catch (StorageFailure | IOException unreadable) {
-            return Recovered.ReadablePart.NONE;
+            return Zxid.ZERO;
         }
     }
 

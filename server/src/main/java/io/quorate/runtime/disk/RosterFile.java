@@ -1,5 +1,10 @@
 package io.quorate.runtime.disk;
 
+import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
+import java.util.List;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.model.ServerId;
 import io.quorate.replica.Roster;
 import io.quorate.storage.StorageFailure;
@@ -17,11 +22,20 @@ public record RosterFile(ChecksummedFile file) {
     /// The same logger as for the other messages about rejoining.
     private static final Logger LOG = LoggerFactory.getLogger(RejoinFiles.class);
 
+    /// @param hasOrigin false for a file of release 0.6.0 or earlier, and if there is none
+    record Content(Roster roster, boolean hasOrigin) {
+        static final Content NONE = new Content(Roster.EMPTY, false);
+    }
+
     /// A damaged roster is replaced by an empty one. The other servers report its content again.
     public Roster read() {
+        return readContent().roster();
+    }
+
+    Content readContent() {
         try {
             String text = file.read();
-            return text == null ? Roster.EMPTY : parse(text);
+            return text == null ? Content.NONE : parse(text);
         } catch (NumberFormatException malformed) {
             LOG.warn("{} is malformed; rewriting it", file);
         } catch (StorageFailure failure) {
@@ -31,21 +45,19 @@ public record RosterFile(ChecksummedFile file) {
             LOG.warn("{}; rewriting it", failure.getMessage());
         }
         write(Roster.EMPTY);
-        return Roster.EMPTY;
+        return Content.NONE;
     }
 
-    /// Like {@link #write}, but survives a failure if the history is still the same. A backup or a new member
-    /// changes the roster, and must not stop a server whose `dataDir` is full. The other servers report these
+    /// Like {@link #write}, but survives a failure if the history is still the same. A backup or a ZooKeeper
+    /// member changes the roster, and must not stop a server whose `dataDir` is full. The other servers report these
     /// facts again.
     public void update(Roster roster) {
         try {
             write(roster);
         } catch (StorageFailure failure) {
             Roster stored = read();
-            if (stored.recoveredEpoch() != roster.recoveredEpoch()
-                    || stored.historyId() != roster.historyId()
-                    || stored.joinedMillis() != roster.joinedMillis()
-                    || !roster.enrolledVoters().containsAll(stored.enrolledVoters())) {
+            if (!stored.lineage().withZooKeeper().equals(roster.lineage().withZooKeeper())
+                    || stored.joinedMillis() != roster.joinedMillis()) {
                 throw failure;
             }
             LOG.warn("Continuing with an outdated {}: {}", file, String.valueOf(failure.getCause()));
@@ -55,8 +67,17 @@ public record RosterFile(ChecksummedFile file) {
     /// Returns once the roster is durable.
     public void write(Roster roster) {
         StringBuilder text = new StringBuilder();
-        text.append("recoveredEpoch " + roster.recoveredEpoch() + "\nbirth " + roster.historyId() + "\n");
-        roster.enrolledVoters().forEach(server -> text.append("member " + server.value() + "\n"));
+        Lineage lineage = roster.lineage();
+        Lineage.Ancestry ancestry = lineage.ancestry();
+        text.append("recoveredEpoch " + lineage.recoveredEpoch() + "\nbirth " + lineage.id() + "\n");
+        text.append("origin " + lineage.origin() + " " + lineage.aloneEpoch() + "\n");
+        if (lineage.hasHadZooKeeper()) {
+            text.append("zookeeper\n");
+        }
+        ancestry.formerIds().forEach(id -> text.append("former " + id + "\n"));
+        if (!ancestry.formerIds().isEmpty()) {
+            text.append("parted " + ancestry.partedAt().value() + " " + ancestry.seenEpoch() + "\n");
+        }
         roster.memoryLimits()
                 .forEach((server, bytes) -> text.append("memoryLimit " + server.value() + " " + bytes + "\n"));
         if (roster.lastBackupMillis() > 0) {
@@ -69,12 +90,17 @@ public record RosterFile(ChecksummedFile file) {
     }
 
     /// @throws NumberFormatException if a known line is malformed
-    private static Roster parse(String text) {
+    private static Content parse(String text) {
         long recoveredEpoch = 0;
         long historyId = 0;
         long lastBackupMillis = 0;
         long joinedMillis = 0;
-        Set<ServerId> members = new TreeSet<>();
+        Lineage.@Nullable Origin origin = null;
+        long aloneEpoch = 0;
+        boolean hasHadZooKeeper = false;
+        Zxid partedAt = Zxid.ZERO;
+        long seenEpoch = 0;
+        List<Long> formerIds = new ArrayList<>();
         Map<ServerId, Long> limits = new TreeMap<>();
         for (String line : text.lines().toList()) {
             String[] words = line.split(" ", -1);
@@ -83,14 +109,29 @@ public record RosterFile(ChecksummedFile file) {
                 case "birth" -> historyId = number(words, 1);
                 case "lastBackup" -> lastBackupMillis = number(words, 1);
                 case "joined" -> joinedMillis = number(words, 1);
-                case "member" -> members.add(new ServerId(number(words, 1)));
+                case "origin" -> {
+                    aloneEpoch = number(words, 2);
+                    origin = Lineage.Origin.named(words[1]);
+                }
+                case "zookeeper" -> hasHadZooKeeper = true;
+                case "parted" -> {
+                    partedAt = new Zxid(number(words, 1));
+                    seenEpoch = number(words, 2);
+                }
+                case "former" -> formerIds.add(number(words, 1));
                 case "memoryLimit" -> limits.put(new ServerId(number(words, 1)), number(words, 2));
                 default -> {
-                    // A later release may add lines.
+                    // Other releases have further lines.
                 }
             }
         }
-        return new Roster(recoveredEpoch, members, limits, historyId, lastBackupMillis, joinedMillis);
+        var lineage = new Lineage(
+                historyId,
+                origin == null ? Lineage.Origin.SHARED : origin,
+                aloneEpoch,
+                hasHadZooKeeper,
+                new Lineage.Ancestry(formerIds, partedAt, recoveredEpoch, seenEpoch));
+        return new Content(new Roster(lineage, limits, lastBackupMillis, joinedMillis), origin != null);
     }
 
     private static long number(String[] words, int index) {

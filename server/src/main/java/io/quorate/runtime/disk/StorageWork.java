@@ -2,7 +2,6 @@ package io.quorate.runtime.disk;
 
 import io.quorate.model.Invariant;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.peer.Fork;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
@@ -71,10 +70,7 @@ public record StorageWork(
             // Only the logs and snapshots were deleted. No file is left that could hold a write.
             directory.setAside();
         }
-        if (rejoinOf(directory, loaded) == Rejoin.NONE) {
-            StaleRecords.removeFrom(directory, loaded.state());
-        }
-        Roster roster = new RosterFile(directory.rosterFile()).read();
+        Roster roster = ForkFile.migrate(directory);
         return new Recovered(
                 loaded.state(),
                 loaded.recent(),
@@ -88,8 +84,7 @@ public record StorageWork(
                 directory.progress().read(),
                 directory.settings().forceSync(),
                 directory.settings().autocreateDatabase(),
-                directory.damage() == null ? Recovered.ReadablePart.NONE : ReadableHistory.partOf(directory),
-                new ForkFile(directory.forkFile()).read());
+                directory.damage() == null ? Zxid.ZERO : ReadableHistory.lastZxidOf(directory));
     }
 
     private static Rejoin rejoinOf(DataDirectory directory, RecoveredState<Tree> loaded) {
@@ -153,7 +148,6 @@ public record StorageWork(
             case Effect.SavePeerTxnLimits(var bytes) ->
                 directory.peerTxnLimits().write(bytes);
             case Effect.SaveRoster(Roster roster) -> new RosterFile(directory.rosterFile()).update(roster);
-            case Effect.SaveFork(Fork fork) -> new ForkFile(directory.forkFile()).write(fork);
             case Effect.ResetEpochs(long accepted) -> {
                 // A mark of the forgotten epochs would seem to be of the leader's epoch with the same number.
                 directory.progress().delete();

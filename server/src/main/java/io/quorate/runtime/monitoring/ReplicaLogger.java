@@ -128,6 +128,7 @@ public final class ReplicaLogger {
             case Effect.Progressed(Progress progress) -> onProgress.accept(progress);
             case Effect.CannotRejoin(var servers) -> throw cannotRejoin.apply(servers);
             case Effect.ImpasseChanged(var impasse) -> recentEvents.onImpasse(impasse);
+            case Effect.RejoinAnswered(var refusal) -> LOG.info("quorate rejoin: {}", refusal == null ? "done" : refusal);
             case Effect.HistoryChosen(var holder, var last) ->
                 LOG.warn(
                         "No quorum of the voters has the same history. The ensemble goes on"

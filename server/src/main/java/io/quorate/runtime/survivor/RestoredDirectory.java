@@ -1,7 +1,8 @@
 package io.quorate.runtime.survivor;
 
-import io.quorate.protocol.peer.Fork;
-import io.quorate.runtime.disk.ForkFile;
+import io.quorate.protocol.peer.Lineage;
+import io.quorate.replica.Roster;
+import io.quorate.runtime.disk.RosterFile;
 import io.quorate.runtime.disk.TreeRecovery;
 import io.quorate.storage.Disk;
 import io.quorate.storage.directory.DataDirectory;
@@ -36,9 +37,8 @@ public final class RestoredDirectory {
             var _ = made.load(new TreeRecovery(TtlForms.MARKED));
             made.installSnapshot(state);
             made.epochs().save(epoch, epoch);
-            // Restores of the same moment on several machines get the same name.
-            long identity = 31 * state.digest().treeDigest() + state.zxid().value();
-            new ForkFile(made.forkFile()).write(Fork.begin(Fork.Kind.RESTORE, epoch, identity));
+            long seed = Lineage.seedOf(state.zxid(), state.digest().treeDigest());
+            new RosterFile(made.rosterFile()).write(Roster.of(Lineage.begin(Lineage.Origin.RESTORE, epoch, seed)));
         }
     }
 }

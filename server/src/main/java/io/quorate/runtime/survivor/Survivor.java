@@ -1,15 +1,16 @@
 package io.quorate.runtime.survivor;
 
+import io.quorate.replica.voting.Answer;
+import java.util.ArrayList;
 import io.quorate.model.Invariant;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.peer.Fork;
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.replica.Roster;
-import io.quorate.replica.voting.Lineage;
 import io.quorate.runtime.disk.ForkFile;
 import io.quorate.runtime.disk.ReadableHistory;
 import io.quorate.runtime.disk.RosterFile;
@@ -45,8 +46,9 @@ public final class Survivor implements AutoCloseable {
     /// What the command knows about the ensemble.
     ///
     /// @param members the configuration before the recovery
-    /// @param seenEpoch the highest epoch with which another member votes; 0 if there is none
-    public record Ensemble(ServerId self, EnsembleConfig members, long seenEpoch) {
+    /// @param seenEpoch the highest current epoch of another member; 0 if there is none
+    /// @param seenIds the history ids that the other members have reported
+    public record Ensemble(ServerId self, EnsembleConfig members, long seenEpoch, List<Long> seenIds) {
         private boolean hasOtherMembers() {
             return members.members().size() > 1;
         }
@@ -60,8 +62,7 @@ public final class Survivor implements AutoCloseable {
     private final long interruptedEpoch;
     private final long currentEpoch;
     private final long highestEpoch;
-    private final long recoveredEpoch;
-    private final Fork fork;
+    private final Lineage lineage;
     private final boolean isRejoining;
     private final boolean isInterrupted;
 
@@ -79,11 +80,10 @@ public final class Survivor implements AutoCloseable {
                 ? Math.max(
                         lastEpoch, inspection.currentEpoch(snapshots).number().orElse(0))
                 : lastEpoch;
-        recoveredEpoch = new RosterFile(directory.rosterFile()).read().recoveredEpoch();
-        fork = new ForkFile(directory.forkFile()).read();
+        lineage = ForkFile.rosterOf(directory, currentEpoch).lineage();
         isRejoining = directory.rejoinMarker() != RejoinMarker.NONE;
         isInterrupted = marker.exists();
-        long highest = Math.max(Math.max(currentEpoch, interruptedEpoch), recoveredEpoch);
+        long highest = Math.max(Math.max(currentEpoch, interruptedEpoch), lineage.recoveredEpoch());
         highest = Math.max(highest, inspection.acceptedEpoch(snapshots).number().orElse(0));
         for (LogFile log : LogFile.in(disk, directory.logDirectory())) {
             highest = Math.max(highest, log.first().epoch());
@@ -115,8 +115,18 @@ public final class Survivor implements AutoCloseable {
         return history;
     }
 
-    public HistorySummary.Origin origin() {
-        return Lineage.originOf(new RosterFile(directory.rosterFile()).read().historyId(), history.tree());
+    public Lineage lineage() {
+        return lineage;
+    }
+
+    /// The readable history, to compare it with those of the other servers.
+    public Answer answer(ServerId self) {
+        return new Answer(
+                self,
+                HistorySummary.ofVote(currentEpoch, history.tree().zxid()),
+                lineage,
+                false,
+                directory.progress().read().epochs());
     }
 
     /// With the last zxid, this ranks the history as an election does.
@@ -129,19 +139,9 @@ public final class Survivor implements AutoCloseable {
         return highestEpoch;
     }
 
-    /// The epoch of the last recovery that this server knows of; 0 if there is none.
-    public long recoveredEpoch() {
-        return recoveredEpoch;
-    }
-
     /// Whether the server would vote with this history if it were started.
     public boolean mayVote() {
         return !isRejoining && !isInterrupted && history.damage().isEmpty();
-    }
-
-    /// It is open if this server has begun its current epoch without a quorum.
-    public Fork fork() {
-        return fork.at(currentEpoch);
     }
 
     /// Whether an earlier recovery has left its {@link RecoveryMarker}.
@@ -176,22 +176,15 @@ public final class Survivor implements AutoCloseable {
         Zxid start = Zxid.startOf(epoch);
         try {
             marker.write(epoch);
-            Fork begun = forkAt(epoch, ensemble, wallMillis);
-            new ForkFile(directory.forkFile()).write(begun);
+            new RosterFile(directory.rosterFile()).write(Roster.of(lineageAt(epoch, ensemble, wallMillis)));
+            directory.forkFile().delete();
+            directory.progress().delete();
             replaceEpoch(EpochFiles.ACCEPTED, epoch);
             if (!history.tree().zxid().equals(start)) {
                 keepDamagedInstallation(epoch);
                 directory.replaceState(withoutSessions(history.tree(), start, wallMillis));
             }
             replaceEpoch(EpochFiles.CURRENT, epoch);
-            RosterFile roster = new RosterFile(directory.rosterFile());
-            roster.write(new Roster(
-                    begun.isOpenRecovery() ? epoch : 0,
-                    Set.of(),
-                    Map.of(),
-                    roster.read().historyId(),
-                    0,
-                    0));
             directory.saveRejoin(RejoinMarker.NONE);
             saveMembers.run();
             marker.remove();
@@ -200,15 +193,26 @@ public final class Survivor implements AutoCloseable {
         }
     }
 
-    /// Only the recovery of a voter binds other servers. An epoch that was begun alone is no base.
-    private Fork forkAt(long epoch, Ensemble ensemble, long wallMillis) {
-        boolean continues = fork().open() || (isInterrupted && fork.firstEpoch() == interruptedEpoch);
-        Fork begun = Fork.begin(Fork.Kind.RECOVERY, epoch, 31 * wallMillis + epoch)
-                .withBase(
-                        Math.max(ensemble.seenEpoch(), continues ? fork.baseEpoch() : currentEpoch),
-                        continues ? fork.baseZxid() : history.tree().zxid())
-                .withWritten(continues ? fork.written() : !ensemble.hasOtherMembers());
-        return ensemble.hasOtherMembers() && ensemble.members().isVoter(ensemble.self()) ? begun : begun.withoutBase();
+    /// Only the recovery of a voter overrules other servers. It replaces all that the survivor's history has replaced.
+    private Lineage lineageAt(long epoch, Ensemble ensemble, long wallMillis) {
+        long seed = 31 * wallMillis + epoch;
+        if (!ensemble.hasOtherMembers() || !ensemble.members().isVoter(ensemble.self())) {
+            return Lineage.begin(Lineage.Origin.SEED, epoch, seed);
+        }
+        Lineage.Ancestry earlier = lineage.ancestry();
+        // No server has had the id of a recovery that was interrupted.
+        boolean isRepeated = isInterrupted && earlier.recoveredEpoch() == interruptedEpoch;
+        List<Long> replaced = new ArrayList<>(isRepeated ? earlier.formerIds() : lineage.ids());
+        replaced.addAll(ensemble.seenIds());
+        if (lineage.hasHadZooKeeper()) {
+            replaced.add(0L);
+        }
+        return Lineage.begin(Lineage.Origin.RECOVERY, epoch, seed)
+                .withAncestry(new Lineage.Ancestry(
+                        replaced,
+                        isRepeated ? earlier.partedAt() : history.tree().zxid(),
+                        epoch,
+                        Math.max(ensemble.seenEpoch(), isRepeated ? earlier.seenEpoch() : currentEpoch)));
     }
 
     /// Opening the directory has completed any installation that can be read.

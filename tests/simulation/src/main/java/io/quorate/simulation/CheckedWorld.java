@@ -18,7 +18,6 @@ import io.quorate.simulation.checker.PerServer;
 import io.quorate.simulation.checker.RecoveredHistoryChecker;
 import io.quorate.simulation.checker.RejoinChecker;
 import io.quorate.simulation.checker.RollCallChecker;
-import io.quorate.simulation.checker.RosterTracker;
 import io.quorate.simulation.checker.SessionEndCounter;
 import io.quorate.simulation.checker.SilenceChecker;
 import io.quorate.simulation.checker.StateChecker;
@@ -75,7 +74,6 @@ public final class CheckedWorld {
 
     private final EnsembleSettings setting;
     private final Fingerprint fingerprint = new Fingerprint();
-    private final RosterTracker rosters = new RosterTracker();
     private final Trace trace;
     private final CompositeListener listeners = new CompositeListener();
     private final World world;
@@ -100,7 +98,7 @@ public final class CheckedWorld {
         faults = new FaultInjector(world);
         trace = new Trace(world.scheduler()::nowNanos, TRACED_STEPS);
         // The trace and the fingerprint come first, so that they record a step before a checker throws.
-        listeners.add(trace, fingerprint, rosters);
+        listeners.add(trace, fingerprint);
         RollCallChecker rollCalls = new RollCallChecker(world, faults.data(), this::endChecks);
         listeners.add(rollCalls);
         zabChecker = new ZabChecker(world.config(), setting.tickMillis(), setting.syncLimitTicks(), world.counters());
@@ -247,7 +245,7 @@ public final class CheckedWorld {
         recorder = new SessionFilter(history, checker::isNew);
         proposedStates = checker::at;
         listeners.clear();
-        listeners.add(trace, fingerprint, rosters, checker);
+        listeners.add(trace, fingerprint, checker);
         checker.onCommit(checkMemory(next, outcome.after()).andThen(txn -> history.committed(txn.header(), txn.txn())));
         replaced.forEach(server -> recovery.replace(machine(server)));
         return outcome.survivor().id();
@@ -259,7 +257,7 @@ public final class CheckedWorld {
         recorder = _ -> {};
         proposedStates = _ -> null;
         listeners.clear();
-        listeners.add(trace, fingerprint, rosters);
+        listeners.add(trace, fingerprint);
     }
 
     private Machine machine(int server) {
@@ -320,10 +318,9 @@ public final class CheckedWorld {
                 + (long) RECOVERY_INIT_LIMITS * setting.initLimitTicks() * setting.tickMillis();
         if (!convergesWithin(timeoutMillis, clients)) {
             throw Guarantee.I_LIVENESS.violation(
-                    "%d ms after the last fault, the servers are not in sync or clients still wait: %s, %s, %s",
+                    "%d ms after the last fault, the servers are not in sync or clients still wait: %s, %s",
                     timeoutMillis,
                     world.machines().stream().map(CheckedWorld::describe).toList(),
-                    rosters,
                     clients);
         }
     }
@@ -371,7 +368,6 @@ public final class CheckedWorld {
         }
         // Observers may be synced with a follower, even with a follower that is no longer a member.
         return lastZxids.size() == 1
-                && (!setting.guards().healsFromPeers() || rosters.areComplete(config))
                 && lastZxids.iterator().next().epoch() >= world.recoveredEpoch()
                 && leaders.size() == 1
                 && syncedLearners >= config.members().size() - 1;

@@ -36,7 +36,7 @@ final class AcceptingEpoch extends FollowerPhase {
         joining.onAdmitted(leaderInfo);
         long epoch = leaderInfo.newEpoch();
         if (joining.joinsAsEmpty()) {
-            joining.discardHistory(epoch);
+            joining.discardHistory(leaderInfo);
         } else if (epoch == history.acceptedEpoch()) {
             acknowledgeEpoch(OptionalLong.empty());
         } else {
@@ -56,9 +56,10 @@ final class AcceptingEpoch extends FollowerPhase {
     /// @param currentEpoch empty if the epoch was accepted before, so that the promise must not count again
     private void acknowledgeEpoch(OptionalLong currentEpoch) {
         isAcknowledged = true;
+        boolean isUnproven = context.standing().joining().isUnproven();
         PeerMessage.AckEpoch request = context.standing()
                 .rollbacks()
-                .snapshotRequest(currentEpoch, context.standing().joining().hasDiverged());
+                .snapshotRequest(currentEpoch, isUnproven && leaderInfo.lineage() == null);
         if (request != null && isLeaderInEpochZero()) {
             hidesTxns = history.lastLogged().isAfter(Zxid.ZERO);
             link.send(new PeerMessage.AckEpoch(Zxid.ZERO, request.currentEpoch()));
@@ -67,7 +68,6 @@ final class AcceptingEpoch extends FollowerPhase {
         } else if (needsSnapshotAtOnce()) {
             link.send(new PeerMessage.AckEpoch(history.lastLogged(), currentEpoch, SnapshotPart.NONE, true));
         } else if (deferredSnapshot.mayReportHistory(context.needsSnapshot(), currentEpoch.isPresent())) {
-            boolean isUnproven = context.standing().joining().isUnproven();
             link.send(new PeerMessage.AckEpoch(history.lastLogged(), currentEpoch, SnapshotPart.NONE, isUnproven));
         } else {
             hidesTxns = history.lastLogged().isAfter(Zxid.ZERO);
@@ -81,13 +81,13 @@ final class AcceptingEpoch extends FollowerPhase {
 
     /// A follower that deferred its snapshot would be told to truncate again. Other leaders lack such a request.
     private boolean needsSnapshotAtOnce() {
-        return context.cannotTruncate() && context.isNeededForQuorum() && leaderInfo.fork() != null;
+        return context.cannotTruncate() && context.isNeededForQuorum() && leaderInfo.lineage() != null;
     }
 
     /// A former standalone ZooKeeper would reject the usual request for a snapshot as ahead of its own history.
     private boolean isLeaderInEpochZero() {
         Vote vote = context.election().vote();
-        return leaderInfo.fork() == null
+        return leaderInfo.lineage() == null
                 && role.knowsLeader()
                 && vote.peerEpoch() == 0
                 && (vote.zxid().isAfter(Zxid.ZERO) || history.lastLogged().equals(Zxid.ZERO));
@@ -112,7 +112,7 @@ final class AcceptingEpoch extends FollowerPhase {
 
     private ReceivingHistory startSync(SyncMode mode) {
         context.outbox().emit(role.entered("synchronization - " + mode.text()));
-        context.standing().joining().onSynchronizing();
+        context.standing().joining().onSynchronizing(leaderInfo);
         return new ReceivingHistory(this, mode);
     }
 

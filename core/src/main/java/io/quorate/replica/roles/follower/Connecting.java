@@ -32,9 +32,7 @@ public final class Connecting extends FollowerPhase {
                     acceptedEpoch(),
                     context.settings().self(),
                     PeerCodec.PROTOCOL_VERSION,
-                    context.standing().configs().hidesVersion()
-                            ? 0
-                            : context.membership().config().version(),
+                    context.standing().memberLists().versionForLeader(),
                     PeerCapabilities.ofServer(context.settings().txns().maxReadBytes())
                             .with(
                                     PeerCapabilities.Feature.HELD_CLIENTS,
@@ -50,19 +48,14 @@ public final class Connecting extends FollowerPhase {
             return super.onPacket(message);
         }
         long epoch = info.newEpoch();
-        context.standing().joining().reopenForkIfLost(info);
         if (info.longCounters()) {
             failForLongCounters();
         } else if (context.standing().joining().refuses(info)) {
-            link.fail(Sentence.of("leader %s lacks the writes that this server has acknowledged alone", role.master()));
-        } else if (context.standing().joining().hasLeftEnsemble(info)) {
-            link.fail(Sentence.of("server %s has begun to run alone since its election", role.master()));
+            link.fail(Sentence.of("leader %s has another history than this server", role.master()));
         } else if (epoch < acceptedEpoch()) {
             link.fail(Sentence.of(
                     "leader %s proposes epoch %d, but the accepted epoch is already %d",
                     role.master(), epoch, history.acceptedEpoch()));
-        } else if (context.standing().joining().lacksRecovery(info)) {
-            link.fail(Sentence.of("leader %s has a history from before the recovery", role.master()));
         } else {
             return new AcceptingEpoch(this, info).enter();
         }

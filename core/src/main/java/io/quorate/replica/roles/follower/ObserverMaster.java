@@ -15,8 +15,7 @@ import io.quorate.replica.clients.RequestPipeline;
 import io.quorate.replica.context.ServerContext;
 import io.quorate.replica.history.History;
 import io.quorate.replica.membership.Membership;
-import io.quorate.replica.peers.OwnFork;
-import io.quorate.replica.peers.PeerReports;
+import io.quorate.replica.voting.Standing;
 import io.quorate.replica.step.Outbox;
 import io.quorate.replica.step.ReplicaClock;
 import io.quorate.replica.synchronization.ConnectedLearners;
@@ -36,8 +35,7 @@ public final class ObserverMaster {
     private final Settings settings;
     private final History history;
     private final Membership membership;
-    private final PeerReports reports;
-    private final OwnFork fork;
+    private final Standing standing;
     private final ReplicaClock clock;
     private final Outbox outbox;
     private final RequestPipeline pipeline;
@@ -55,8 +53,7 @@ public final class ObserverMaster {
         settings = context.settings();
         history = context.history();
         membership = context.membership();
-        reports = context.reports();
-        fork = context.fork();
+        standing = context.standing();
         clock = context.clock();
         outbox = context.outbox();
         this.pipeline = pipeline;
@@ -145,7 +142,7 @@ public final class ObserverMaster {
         } else if (observers.identify(observer, info)) {
             observer.setStage(Learner.Stage.EPOCH_PROPOSED);
             observer.send(
-                    observer.leaderInfo(epoch, leader.capabilities(0), reports.historyId(), fork.reportedAt(epoch)));
+                    observer.leaderInfo(epoch, leader.capabilities(0), standing.report().lineage()));
         }
     }
 

@@ -33,7 +33,8 @@ final class ReceivingHistory extends LoggingPhase {
             return this;
         }
         if (message instanceof PeerMessage.NewLeader newLeader) {
-            context.standing().joining().onNewLeader(newLeader.config());
+            context.standing().joining().onNewLeader(leaderInfo);
+            context.standing().memberLists().onLeadersList(newLeader.config());
             role.onNewLeader(newLeader.config());
             proposals.skipAcksOfCommitted();
             return new SavingHistory(this);

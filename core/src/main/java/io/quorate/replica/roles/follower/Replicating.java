@@ -29,7 +29,6 @@ public final class Replicating extends LoggingPhase {
         context.onSynchronizedWith(role.master());
         context.membership().writeConfigNode();
         context.election().adoptEpoch(epoch);
-        context.standing().joining().adoptLeadersId();
         link.send(new PeerMessage.Ack(Zxid.startOf(epoch)));
         if (stillNeedsSnapshot) {
             deferredSnapshot.scheduleRequest();

@@ -1,5 +1,6 @@
 package io.quorate.replica.roles.follower;
 
+import io.quorate.replica.voting.VotingState;
 import io.quorate.model.Sentence;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.PeerMessage;
@@ -10,6 +11,7 @@ final class SavingHistory extends LoggingPhase {
     private enum Awaited {
         HISTORY_SAVED,
         EPOCH_SAVED,
+        VOTE_SAVED,
         UPTODATE
     }
 
@@ -43,6 +45,16 @@ final class SavingHistory extends LoggingPhase {
     @Override
     public FollowerPhase onEvent(Event event) {
         if (event instanceof Event.EpochsSaved && awaited == Awaited.EPOCH_SAVED) {
+            boolean isElector = context.standing().state() instanceof VotingState.Supporting;
+            context.markSynchronized();
+            if (isElector) {
+                // The leader may have no quorum without this server, which a crash must not leave with its marker.
+                awaited = Awaited.VOTE_SAVED;
+                history.saveEpochs(history.acceptedEpoch(), history.currentEpoch());
+            } else {
+                acknowledgeNewLeader();
+            }
+        } else if (event instanceof Event.EpochsSaved && awaited == Awaited.VOTE_SAVED) {
             acknowledgeNewLeader();
         }
         return this;
@@ -50,7 +62,6 @@ final class SavingHistory extends LoggingPhase {
 
     private void acknowledgeNewLeader() {
         awaited = Awaited.UPTODATE;
-        context.markSynchronized();
         if (!stillNeedsSnapshot()) {
             context.clearSnapshotRequest();
         }

@@ -55,7 +55,7 @@ final class Discovering extends Establishing {
             contact.stop();
             await(Awaited.ACCEPTED_EPOCH_SAVED);
             history.saveEpochs(discovery.epoch(), history.currentEpoch());
-            context.fork().onEpochChosen(discovery.epoch());
+            context.standing().beforeLeading(discovery.epoch());
         }
     }
 

@@ -106,8 +106,7 @@ final class LearnerHandshakes {
         learner.send(learner.leaderInfo(
                 discovery.epoch(),
                 leadership.broadcast.capabilities(timeoutMillis),
-                context.reports().historyId(),
-                context.fork().reportedAt(discovery.epoch())));
+                context.standing().report().lineage()));
     }
 
     void onAckEpoch(Learner learner, PeerMessage.AckEpoch ack) {
@@ -117,8 +116,8 @@ final class LearnerHandshakes {
             learners.drop(learner);
             return;
         }
-        if (!discovery.hasQuorum() && context.standing().forks().rejects(server, ack)) {
-            learners.reject(learner, server, "it has txns that this leader lacks");
+        if (!discovery.hasQuorum() && context.standing().rejects(server, ack)) {
+            learners.reject(learner, server, "it has another history than this leader");
             return;
         }
         boolean mayFollow = discovery.onAckEpoch(server, learner.isObserver(), ack.lastZxid(), ack.currentEpoch());

@@ -20,7 +20,7 @@ final class Restoring extends Established {
     /// @return the zxid of the restored state
     Zxid install(Tree snapshot) {
         Tree restored = Restoration.of(snapshot, context.settings(), context.history(), context.membership(), clock);
-        context.fork().beforeRestoring(restored.zxid());
+        context.standing().beforeLeading(restored.zxid().epoch());
         context.history().replace(restored, Restoration.newestIn(snapshot));
         return restored.zxid();
     }

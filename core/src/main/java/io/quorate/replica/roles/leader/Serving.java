@@ -25,10 +25,6 @@ public final class Serving extends Established {
         context.markSynchronized();
         context.clearSnapshotRequest();
         context.election().adoptEpoch(epoch);
-        if (context.election().vote().zxid().equals(Zxid.ZERO) || context.fork().isOpen()) {
-            // The birth of the history is final only now. And the observers of a fork may follow another leader.
-            context.election().notifier().announceStateToObservers();
-        }
         broadcast.start(epoch);
         heartbeats.start();
         context.outbox().emit(new Effect.StateChanged(ServerState.LEADING, "leading - broadcast"));

@@ -3,7 +3,6 @@ package io.quorate.test.server;
 import io.quorate.model.Invariant;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.peer.Fork;
 import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
@@ -27,7 +26,6 @@ final class MemoryDisk implements ServerDisk {
     private Map<ServerId, Integer> peerTxnLimits = Map.of();
     private Rejoin rejoin = Rejoin.NONE;
     private Roster roster = Roster.EMPTY;
-    private Fork fork = Fork.NONE;
 
     @Override
     public Recovered open(ServerConfig config) {
@@ -44,8 +42,7 @@ final class MemoryDisk implements ServerDisk {
                 Progress.NONE,
                 true,
                 true,
-                Recovered.ReadablePart.NONE,
-                fork);
+                Zxid.ZERO);
     }
 
     @Override
@@ -74,7 +71,6 @@ final class MemoryDisk implements ServerDisk {
             case Effect.SaveConfigurations ignored ->
                 throw Invariant.violation("%s is handled by the server, not by its disk", order);
             case Effect.SaveRoster(Roster saved) -> roster = saved;
-            case Effect.SaveFork(Fork saved) -> fork = saved;
             case Effect.ResetEpochs(long accepted) -> execute(new Effect.SaveEpochs(accepted, 0), done);
             case Effect.SaveRejoin(Rejoin saved) -> rejoin = saved;
             case Effect.KeepLostWrites ignored -> {

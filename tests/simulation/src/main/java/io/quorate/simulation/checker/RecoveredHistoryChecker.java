@@ -242,7 +242,7 @@ public final class RecoveredHistoryChecker implements SimulationListener {
                 ? lacksRecovery
                         && roles.before(server.id()).broadcasting()
                         && !server.configurations().current().isQuorum(List.of(server.id()))
-                : lacksRecovery || report.forkOrNone().open();
+                : lacksRecovery;
     }
 
     /// A read-only server cannot know whether a session has ended.

@@ -297,7 +297,6 @@ public final class ZabChecker implements SimulationListener {
                     Effect.TakeSnapshot _,
                     Effect.SavePeerTxnLimits _,
                     Effect.SaveRoster _,
-                    Effect.SaveFork _,
                     Effect.SaveRejoin _,
                     Effect.KeepLostWrites _,
                     Effect.CloseConnection _,

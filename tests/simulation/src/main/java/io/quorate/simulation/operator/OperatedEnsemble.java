@@ -240,20 +240,40 @@ final class OperatedEnsemble {
                     counters.count(OperatorRun.EXEMPT + "an advised recovery was refused, and had to be repeated");
                 }
             }
-            case Site.Advice.GiveUpOneSide(List<Integer> servers) -> {
-                boolean keepsThese = members.voters().containsAll(servers) && random.nextBoolean();
-                List<Integer> side = members.all().stream()
-                        .filter(server -> servers.contains(server) != keepsThese)
-                        .toList();
-                List<Integer> withOwnMembers = side.stream()
-                        .filter(servers::contains)
-                        .filter(site::serves)
-                        .toList();
-                side.forEach(server -> stop(server, false));
-                side.forEach(this::empty);
-                withOwnMembers.forEach(server -> site.configure(server, members));
+            case Site.Advice.Rejoin(List<Integer> servers) -> rejoin(servers);
+            case Site.Advice.KeepOneSide(List<List<Integer>> sides) -> {
+                if (majority.exists()) {
+                    throw Guarantee.I_MAJORITY.violation("all servers wait, although a majority is intact");
+                }
+                List<Integer> kept = sides.get(random.nextInt(sides.size()));
+                rejoin(sides.stream()
+                        .filter(side -> !side.equals(kept))
+                        .flatMap(List::stream)
+                        .toList());
             }
         }
+        if (members.all().stream().allMatch(this::runsQuorate) && !hasTakenEffect(advice)) {
+            throw Guarantee.I_LIVENESS.violation("only %s of %s serve after %s", serving(), members, advice);
+        }
+    }
+
+    /// Only a directory that has run alone, or that has met a replaced history, may make a server wait.
+    private void rejoin(List<Integer> servers) {
+        for (int server : servers) {
+            if (majority.exists() && !forked.contains(server)) {
+                throw Guarantee.I_LIVENESS.violation("server %s waits with the ensemble's own history", server);
+            }
+            if (!site.rejoin(server)) {
+                throw Guarantee.I_LIVENESS.violation("server %s refuses the command that it has named", server);
+            }
+        }
+    }
+
+    /// An observer has no part in a roll call, so it names its own command once the voters serve.
+    private boolean hasTakenEffect(Site.Advice advice) {
+        members.all().forEach(this::start);
+        return serveWithin(
+                PATIENCE_MILLIS, advice instanceof Site.Advice.Rejoin(List<Integer> servers) ? servers : members.voters());
     }
 
     /// ZooKeeper gives no advice. But this release must join an intact majority, whatever that majority runs.

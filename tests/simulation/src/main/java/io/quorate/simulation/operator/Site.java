@@ -32,8 +32,11 @@ public interface Site {
         /// Run `quorate recover --keep-members --allow-empty` on one of these servers.
         record Recover(List<Integer> servers) implements Advice {}
 
-        /// Move the data aside: either on these servers, or on all others.
-        record GiveUpOneSide(List<Integer> servers) implements Advice {}
+        /// Run `quorate rejoin` for these servers, which wait beside a leader.
+        record Rejoin(List<Integer> servers) implements Advice {}
+
+        /// No leader serves. Run `quorate rejoin` for the servers of all sides but one.
+        record KeepOneSide(List<List<Integer>> sides) implements Advice {}
     }
 
     // ---- servers
@@ -71,6 +74,9 @@ public interface Site {
     /// Null if the server advises nothing.
     @Nullable
     Advice adviceOf(int server);
+
+    /// Runs `quorate rejoin`, and returns false if the server refuses.
+    boolean rejoin(int server);
 
     /// Waits until the condition holds, and returns whether it did in time.
     boolean holdsWithin(int millis, BooleanSupplier condition);

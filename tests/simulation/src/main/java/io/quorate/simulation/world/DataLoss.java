@@ -299,8 +299,7 @@ public final class DataLoss {
         Recovered found = machine.diskState().isIntact() ? machine.tryReload() : null;
         return found != null
                 && found.currentEpoch() > 0
-                && found.roster().recoveredEpoch() == world.recoveredEpoch()
-                && found.roster().enrolledVoters().contains(former.id());
+                && found.roster().lineage().recoveredEpoch() == world.recoveredEpoch();
     }
 
     /// Null if the ensemble must stay available, and lose nothing, when `victim` loses its data.

@@ -148,7 +148,7 @@ public final class MajorityRecovery {
         Survivor files = open(machine.disk());
         long epoch = files.nextEpoch(machine.id(), world.recoveredEpoch());
         long wallMillis = machine.clock().wallMillis();
-        var ensemble = new Survivor.Ensemble(machine.id(), members, 0);
+        var ensemble = new Survivor.Ensemble(machine.id(), members, 0, List.of());
         if (!world.setting().membership().reconfigurable()) {
             files.recover(epoch, ensemble, wallMillis, () -> {});
             return members;

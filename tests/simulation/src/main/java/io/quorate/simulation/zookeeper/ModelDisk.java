@@ -183,7 +183,6 @@ public final class ModelDisk implements ForeignServer {
                     Effect.SaveConfigurations _,
                     Effect.SavePeerTxnLimits _,
                     Effect.SaveRoster _,
-                    Effect.SaveFork _,
                     Effect.ResetEpochs _,
                     Effect.KeepLostWrites _,
                     Effect.SaveRejoin _ -> {

@@ -7,7 +7,7 @@ import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionCodec;
 import io.quorate.protocol.peer.ElectionNotification;
-import io.quorate.protocol.peer.Fork;
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.protocol.peer.PeerCodec;
 import io.quorate.protocol.peer.PeerMessage;
@@ -36,7 +36,7 @@ final class PeerSeeds {
     private static final PeerCapabilities ALL =
             new PeerCapabilities(Set.of(PeerCapabilities.Feature.values()), 1 << 20, 800, 1000);
     private static final PeerReport REPORT =
-            new PeerReport(true, 1, 2, 3, 4, List.of(new ServerId(2))).withFork(Fork.begin(Fork.Kind.RESTORE, 1000, 7));
+            new PeerReport(true, 1, 3, 4, List.of(new ServerId(2))).with(false, null, null, Lineage.begin(Lineage.Origin.RESTORE, 1000, 7));
 
     private PeerSeeds() {}
 

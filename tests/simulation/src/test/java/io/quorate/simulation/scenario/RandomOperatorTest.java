@@ -44,7 +44,8 @@ final class RandomOperatorTest {
                 pass(first, SEQUENCES_OF_A_SHARD, Runtime.getRuntime().availableProcessors());
         System.out.printf("Operator, from seed %d: %s%n%s", first, runs.summary(), runs.table());
         assertThat(runs.count("advice followed: Recover")).isPositive();
-        assertThat(runs.count("advice followed: GiveUpOneSide")).isPositive();
+        assertThat(runs.count("advice followed: Rejoin")).isPositive();
+        assertThat(runs.count("advice followed: KeepOneSide")).isPositive();
     }
 
     private static Runs<SequenceRun> pass(long first, int count, int threads) throws InterruptedException {

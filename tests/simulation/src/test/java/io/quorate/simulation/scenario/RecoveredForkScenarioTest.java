@@ -117,7 +117,7 @@ final class RecoveredForkScenarioTest {
         ensemble.stop(2, 3);
 
         ensemble.assertServe(Set.of(1), 2, 3);
-        assertThat(ensemble.site.scenario().disk(3).roster().recoveredEpoch()).isZero();
+        assertThat(ensemble.site.scenario().disk(3).roster().lineage().recoveredEpoch()).isZero();
     }
 
     @ParameterizedTest
@@ -160,7 +160,7 @@ final class RecoveredForkScenarioTest {
         ensemble.serve(1);
 
         ensemble.assertWait(2, 3);
-        assertThat(ensemble.site.log()).contains("2  ImpasseChanged[impasse=Impasse[cause=RECOVERED_ALONE");
+        assertThat(ensemble.site.log()).contains("2  ImpasseChanged[impasse=Impasse[cause=SERVES_ALONE");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.quorate.simulation.scenario;
 
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
@@ -64,6 +65,7 @@ final class SimulatedSite implements Site {
     private final Set<Integer> zooKeepers = new TreeSet<>();
     private final Map<Integer, Impasse> impasses = new TreeMap<>();
     private final List<Supplier<String>> log = new ArrayList<>();
+    private final Set<Integer> rejoined = new TreeSet<>();
     private boolean isCutOff;
     private int clients;
     private int notifications;
@@ -91,6 +93,9 @@ final class SimulatedSite implements Site {
     private void observe(int server, Object moment) {
         if (moment instanceof Effect.ImpasseChanged(var impasse)) {
             impasses.compute(server, (_, _) -> impasse);
+        }
+        if (moment instanceof Effect.RejoinAnswered(var refusal) && refusal == null) {
+            rejoined.add(server);
         }
         if (moment instanceof Effect.SendNotification && ++notifications > MAX_NOTIFICATIONS) {
             throw Guarantee.I_LIVENESS.violation("the servers answer each other's votes without end");
@@ -270,16 +275,32 @@ final class SimulatedSite implements Site {
         if (impasse == null) {
             return null;
         }
-        List<Integer> servers =
-                impasse.servers().stream().map(id -> (int) id.value()).toList();
         return switch (impasse.cause()) {
-            case DIFFERENT_HISTORIES -> new Advice.Recover(servers);
             case DAMAGED_FILES, NO_HISTORY ->
                 new Advice.Recover(List.of((int) impasse.survivor().value()));
-            case FORKED -> new Advice.GiveUpOneSide(servers);
+            case DIFFERENT_HISTORIES ->
+                new Advice.KeepOneSide(
+                        impasse.sides().stream().map(side -> idsOf(side.servers())).toList());
+            case OTHER_HISTORY -> new Advice.Rejoin(idsOf(impasse.servers()));
             // The operator starts all voters, and ends each recovery, before asking.
-            case ABSENT_VOTERS, RECOVERED_ALONE, SERVES_ALONE, WRONG_TREE -> null;
+            case ABSENT_VOTERS, SERVES_ALONE, WRONG_TREE -> null;
         };
+    }
+
+    private static List<Integer> idsOf(List<ServerId> servers) {
+        return servers.stream().map(id -> (int) id.value()).toList();
+    }
+
+    @Override
+    public boolean rejoin(int server) {
+        note(server, "REJOIN");
+        rejoined.remove(server);
+        scenario.faults().requestRejoin(server);
+        return holdsWithin(REPLY_MILLIS, () -> rejoined.contains(server));
+    }
+
+    Lineage lineageOf(int server) {
+        return scenario.disk(server).roster().lineage();
     }
 
     @Override
@@ -409,12 +430,16 @@ final class SimulatedSite implements Site {
                 return false;
             }
             long seen = others.stream().mapToLong(Status::epoch).max().orElse(0);
+            List<Long> seenIds = before.members().keySet().stream()
+                    .filter(other -> scenario.world().machine(other).isUp() && !isCutOff)
+                    .map(other -> lineageOf((int) other.value()).id())
+                    .toList();
             long epoch = survivor.nextEpoch(machine.id(), Math.max(seen, recoveredEpoch));
             recoveredEpoch = epoch;
             note(server, "RECOVER in epoch " + epoch);
             survivor.recover(
                     epoch,
-                    new Survivor.Ensemble(machine.id(), before, seen),
+                    new Survivor.Ensemble(machine.id(), before, seen, seenIds),
                     0,
                     () -> saveRecovered(machine, before, keepsMembers, epoch));
         }

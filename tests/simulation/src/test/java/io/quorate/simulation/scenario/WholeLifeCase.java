@@ -99,7 +99,7 @@ final class WholeLifeCase {
             return "no quorum";
         }
         Impasse impasse = servesWithin(PATIENCE_MILLIS) ? null : followAdvice();
-        checkNothingIsErased(impasse != null && impasse.cause() != Impasse.Cause.FORKED);
+        checkNothingIsErased(impasse != null && impasse.cause() != Impasse.Cause.OTHER_HISTORY);
         return impasse == null ? "by itself" : "after " + impasse.cause();
     }
 
@@ -174,13 +174,13 @@ final class WholeLifeCase {
             case DAMAGED_FILES ->
                 impasse.servers().stream().map(this::stateOf).anyMatch(DirectoryState::isIncomplete)
                         && (emptied > 0 || !states.contains(DirectoryState.CURRENT));
-            case FORKED ->
+            case OTHER_HISTORY ->
                 impasse.servers().stream().map(this::stateOf).allMatch(DirectoryState.STANDALONE::equals)
                         && histories().size() > 1;
-            case NO_HISTORY, RECOVERED_ALONE, SERVES_ALONE, WRONG_TREE -> false;
+            case NO_HISTORY, SERVES_ALONE, WRONG_TREE -> false;
         };
         assertThat(isJustified).as("%s is justified", impasse).isTrue();
-        if (impasse.cause() == Impasse.Cause.FORKED) {
+        if (impasse.cause() == Impasse.Cause.OTHER_HISTORY) {
             int waiting = (int) impasse.survivor().value();
             assertThat(znodesOn(waiting)).isEqualTo(held.get(waiting));
             scenario.crash(waiting);
@@ -220,7 +220,7 @@ final class WholeLifeCase {
                     .max()
                     .orElse(0);
             var ensemble =
-                    new Survivor.Ensemble(new ServerId(server), scenario.world().config(), seen);
+                    new Survivor.Ensemble(new ServerId(server), scenario.world().config(), seen, started.stream().filter(scenario::isUp).map(other -> scenario.disk(other).roster().lineage().id()).toList());
             survivor.recover(survivor.nextEpoch(ensemble.self(), seen), ensemble, 0, () -> {});
             return survivor.history().tree();
         }

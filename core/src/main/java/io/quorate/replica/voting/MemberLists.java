@@ -1,0 +1,88 @@
+package io.quorate.replica.voting;
+
+import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.ServerState;
+import io.quorate.replica.Rejoin;
+import io.quorate.replica.membership.Membership;
+import io.quorate.zab.quorum.EnsembleConfig;
+
+/// Keeps the member lists of two histories apart. A list's version is a zxid, so it means nothing in another history,
+/// and the configuration files outlast the data.
+public final class MemberLists {
+    private final OwnHistory own;
+    private final Answers answers;
+    private final VotingRight right;
+    private final Membership membership;
+    private final long firstVersion;
+
+    /// Whether the last leader was not told the version.
+    private boolean isVersionWithheld;
+
+    MemberLists(OwnHistory own, Answers answers, VotingRight right, Membership membership) {
+        this.own = own;
+        this.answers = answers;
+        this.right = right;
+        this.membership = membership;
+        firstVersion = membership.config().version();
+    }
+
+    /// Whether this server sends its list without a version. ZooKeeper adopts any higher one.
+    boolean hidesVersion() {
+        return (membership.isReconfigurable() && !Membership.hasVersion(membership.config()))
+                || (!(right.state() instanceof VotingState.Voting) && !own.isEmpty());
+    }
+
+    /// Takes the list in a notification if it is newer, and of this server's history.
+    ///
+    /// @return whether the active or the proposed list has changed
+    public boolean adopt(ServerId from, ElectionNotification notification) {
+        Answer self = own.answer();
+        Answer sender = Answer.of(from, notification);
+        if (self.hasHistory() && (sender == null || !sender.hasHistory() || sender.isForeignTo(self))) {
+            return false;
+        }
+        if (notification.state() == ServerState.LEADING && isLeftOver(from, notification)) {
+            forgetVersionAbove(notification.config());
+        }
+        return membership.adoptNewerConfig(from, notification);
+    }
+
+    /// Whether this server's list is from data that is gone, and may keep it from following that leader. A list with
+    /// the start of an epoch as its version is from a file or a recovery, and not from a reconfiguration.
+    private boolean isLeftOver(ServerId leader, ElectionNotification leaders) {
+        Zxid version = new Zxid(membership.config().version());
+        if (!own.answer().hasHistory()) {
+            return version.isEpochStart() || answers.isQuorum(answers.sideOf(leader));
+        }
+        return version.value() == firstVersion
+                && (version.isEpochStart() || version.epoch() > leaders.vote().peerEpoch())
+                && answers.isQuorum(answers.sideOf(leader));
+    }
+
+    /// A leader rejects a learner with a higher version than its own.
+    public long versionForLeader() {
+        isVersionWithheld = right.reason() != Rejoin.NONE
+                || own.isEmpty()
+                || own.lineage().isNew()
+                || hidesVersion();
+        return isVersionWithheld ? 0 : membership.config().version();
+    }
+
+    /// The list in NEWLEADER.
+    public void onLeadersList(String text) {
+        if (isVersionWithheld) {
+            forgetVersionAbove(text);
+        }
+    }
+
+    private void forgetVersionAbove(String text) {
+        EnsembleConfig theirs = membership.isReconfigurable() ? membership.tryParse(text) : null;
+        if (theirs != null
+                && Membership.hasVersion(theirs)
+                && theirs.version() < membership.config().version()) {
+            membership.forgetVersion();
+        }
+    }
+}

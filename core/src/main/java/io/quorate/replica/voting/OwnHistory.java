@@ -1,0 +1,222 @@
+package io.quorate.replica.voting;
+
+import io.quorate.model.ServerId;
+import io.quorate.model.Stat;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.HistorySummary;
+import io.quorate.protocol.peer.HistorySummary.Condition;
+import io.quorate.protocol.peer.Holding;
+import io.quorate.protocol.peer.Lineage;
+import io.quorate.protocol.peer.Lineage.Origin;
+import io.quorate.replica.Rejoin;
+import io.quorate.replica.Settings;
+import io.quorate.replica.history.History;
+import io.quorate.replica.membership.Membership;
+import io.quorate.replica.peers.PeerReports;
+import io.quorate.replica.step.ReplicaClock;
+import io.quorate.zab.quorum.EnsembleConfig;
+import java.util.List;
+import java.util.Objects;
+
+/// Describes this server's history, and gives it another id whenever it parts from the history of the other servers.
+final class OwnHistory {
+    private final Settings settings;
+    private final Zxid readable;
+    private final History history;
+    private final Membership membership;
+    private final PeerReports reports;
+    private final Marks marks;
+    private final VotingRight right;
+    private final ReplicaClock clock;
+
+    /// The highest epoch that a voter knew in a roll call.
+    private long rollCallEpoch;
+
+    /// @param readable the last txn in damaged files
+    OwnHistory(
+            Settings settings,
+            Zxid readable,
+            History history,
+            Membership membership,
+            PeerReports reports,
+            Marks marks,
+            VotingRight right,
+            ReplicaClock clock) {
+        this.settings = settings;
+        this.readable = readable;
+        this.history = history;
+        this.membership = membership;
+        this.reports = reports;
+        this.marks = marks;
+        this.right = right;
+        this.clock = clock;
+    }
+
+    Lineage lineage() {
+        return reports.lineage();
+    }
+
+    boolean hasTxns() {
+        return history.lastLogged().isAfter(Zxid.ZERO);
+    }
+
+    boolean isEmpty() {
+        return history.currentEpoch() == 0 && !hasTxns();
+    }
+
+    // ---- the id
+
+    /// Finds out what has happened to the directory since this release last used it.
+    void onStart() {
+        Lineage saved = lineage();
+        long epoch = history.currentEpoch();
+        if (saved.isNew() ? epoch > saved.aloneEpoch() : epoch > marks.lastEpoch()) {
+            // This release leaves a record of each epoch, so ZooKeeper has run the last one.
+            reports.setLineage((saved.origin() == Origin.STANDALONE ? Lineage.NONE : saved.asShared()).withZooKeeper());
+        }
+        if (settings.standalone()) {
+            return;
+        }
+        // Only a standalone ZooKeeper stays in epoch 0.
+        if (lineage().origin() == Origin.STANDALONE || (saved.id() == 0 && epoch == 0 && hasTxns())) {
+            long digest = history.tree().digest().treeDigest();
+            part(Origin.SEED, Lineage.seedOf(history.lastLogged(), digest));
+            if (right.reason() == Rejoin.NONE && !isWritten()) {
+                history.discard(0);
+                forget();
+            }
+        }
+        Origin origin = lineage().origin();
+        if (isQuorumAlone() && !isEmpty() && origin != Origin.ONLY_VOTER && origin != Origin.RECOVERY && !isAgreed()) {
+            part(Origin.ONLY_VOTER, randomSeed());
+        }
+        if (lineage().isNew()) {
+            membership.forgetRecoveredTree();
+        }
+    }
+
+    private boolean isQuorumAlone() {
+        return membership.config().isQuorum(List.of(settings.self()));
+    }
+
+    /// Whether the history itself has this server as its only voter, and not just a file that an operator can edit.
+    private boolean isAgreed() {
+        EnsembleConfig recorded = membership.isReconfigurable() || lineage().id() == 0
+                ? membership.tryParse(history.tree().configText())
+                : null;
+        return recorded != null && recorded.isQuorum(List.of(settings.self()));
+    }
+
+    private long randomSeed() {
+        return settings.seed() + clock.wallMillis();
+    }
+
+    /// Takes another id. Only an only voter knows where it has parted: the others may have txns of their own since.
+    private void part(Origin origin, long seed) {
+        Zxid partedAt = origin == Origin.ONLY_VOTER ? history.lastLogged() : Zxid.ZERO;
+        var ancestry = new Lineage.Ancestry(lineage().ids(), partedAt, 0, 0);
+        forget();
+        reports.setLineage(Lineage.begin(origin, history.currentEpoch(), seed).withAncestry(ancestry));
+    }
+
+    /// The marks of one history say nothing about another.
+    void forget() {
+        marks.forgetAll();
+        reports.setLineage(Lineage.NONE);
+    }
+
+    /// A quorum serves without this history's epochs. They must not overrule it in a later election.
+    void setApart() {
+        part(Origin.APART, randomSeed());
+    }
+
+    /// This server leads `epoch`, and has not adopted it yet.
+    void beforeLeading(long epoch) {
+        if (settings.standalone()) {
+            reports.setLineage(lineage().withOrigin(Origin.STANDALONE, epoch));
+            return;
+        }
+        if (isEmpty()) {
+            drawId();
+        }
+        if (lineage().isNew() || isQuorumAlone()) {
+            reports.setLineage(lineage().withOrigin(lineage().isNew() ? lineage().origin() : Origin.ONLY_VOTER, epoch));
+        }
+    }
+
+    void drawId() {
+        reports.setLineage(lineage().withId(Lineage.idFrom(randomSeed())));
+    }
+
+    /// Call in the broadcast phase. A reconfiguration changes whether the history is new, but never its id.
+    void onMembers() {
+        if (!settings.standalone() && lineage().isNew() != isQuorumAlone()) {
+            Lineage alone = lineage().withOrigin(Origin.ONLY_VOTER, history.currentEpoch());
+            reports.setLineage(isQuorumAlone() ? alone : lineage().asShared());
+        }
+    }
+
+    /// This server has the history of a server with that lineage.
+    void adopt(Lineage theirs) {
+        Lineage own = lineage();
+        boolean hasHadZooKeeper = own.hasHadZooKeeper() && own.id() == theirs.id();
+        reports.setLineage(hasHadZooKeeper ? theirs.asShared().withZooKeeper() : theirs.asShared());
+    }
+
+    void onZooKeeperHasCopy() {
+        reports.setLineage(lineage().withZooKeeper());
+    }
+
+    // ---- the description
+
+    void setRollCallEpoch(long epoch) {
+        rollCallEpoch = epoch;
+    }
+
+    private boolean isWritten() {
+        Stat root = Objects.requireNonNull(history.tree().find("/")).stat();
+        return root.pzxid() > 0 || root.mzxid() > 0 || root.numChildren() > 1;
+    }
+
+    Answer answer() {
+        return answer(false);
+    }
+
+    /// @param hasDetails whether to find the last write, which may visit every znode
+    Answer answer(boolean hasDetails) {
+        ServerId self = settings.self();
+        if (right.reason() == Rejoin.DAMAGED) {
+            long known = Math.max(readable.epoch(), marks.lastEpoch());
+            var summary = new HistorySummary(
+                    Condition.DAMAGED,
+                    readable.epoch(),
+                    readable,
+                    marks.committed(),
+                    false,
+                    true,
+                    knownEpoch(Math.max(known, history.acceptedEpoch())),
+                    Holding.upTo(readable));
+            boolean isIdFinal = known > 0 || lineage().isNew();
+            return new Answer(self, summary, isIdFinal ? lineage() : Lineage.NONE, false, marks.epochs());
+        }
+        Condition condition = switch (right.reason()) {
+            case NONE -> Condition.INTACT;
+            case SUPERSEDED -> Condition.GIVEN_UP;
+            default -> Condition.INCOMPLETE;
+        };
+        var summary = new HistorySummary(
+                condition,
+                history.currentEpoch(),
+                history.lastLogged(),
+                Zxid.ZERO,
+                right.state() instanceof VotingState.Voting,
+                isWritten(),
+                knownEpoch(condition == Condition.GIVEN_UP ? 0 : history.acceptedEpoch()),
+                hasDetails ? history.holding() : Holding.upTo(history.lastLogged()));
+        return new Answer(self, summary, lineage(), false, marks.epochs());
+    }
+
+    private long knownEpoch(long own) {
+        return Math.min(Math.max(own, rollCallEpoch), Integer.MAX_VALUE);
+    }
+}

@@ -272,6 +272,15 @@ public final class FaultInjector {
         }
     }
 
+    /// Runs `quorate rejoin` for the server.
+    public void requestRejoin(int server) {
+        ServerProcess process = target(server, "rejoin");
+        if (process != null && !machine(server).isForeign()) {
+            world.count("operator: rejoin requested");
+            process.post(new Event.RejoinRequested());
+        }
+    }
+
     /// Lets the server hand over, and ends its process after `millis`.
     public void stop(int server, long millis) {
         Machine machine = machine(server);

@@ -203,7 +203,7 @@ final class CopiedForkScenarioTest {
         ensemble.serve(2, 3);
 
         ensemble.assertWait(1);
-        assertThat(List.of(1, 2, 3)).map(ensemble.site::adviceOf).containsOnly(new Advice.GiveUpOneSide(List.of(1)));
+        assertThat(List.of(1, 2, 3)).map(ensemble.site::adviceOf).containsOnly(new Advice.Rejoin(List.of(1)));
 
         ensemble.stop(1);
         for (int election = 0; election < 9; election++) {

@@ -126,7 +126,7 @@ final class InterruptedForkScenarioTest {
             if (!Set.of(1, 2).equals(ensemble.site.read(2))) {
                 waits++;
                 ensemble.assertWait(1);
-                assertThat(ensemble.site.adviceOf(1)).isEqualTo(new Advice.GiveUpOneSide(List.of(1)));
+                assertThat(ensemble.site.adviceOf(1)).isEqualTo(new Advice.Rejoin(List.of(1)));
                 ensemble.empty(2, 3);
             }
             ensemble.assertServe(Set.of(1, 2), 1, 2, 3);

@@ -53,7 +53,7 @@ final class LoneServerScenarioTest {
 
         assertThat(ensemble.site.serves(2)).isEqualTo(minutes > 10);
         assertThat(ensemble.site.adviceOf(1))
-                .isEqualTo(minutes > 10 ? new Advice.GiveUpOneSide(List.of(1)) : new Advice.Recover(List.of(1, 2, 3)));
+                .isEqualTo(minutes > 10 ? new Advice.Rejoin(List.of(1)) : new Advice.Recover(List.of(1, 2, 3)));
     }
 
     @ParameterizedTest
@@ -130,7 +130,7 @@ final class LoneServerScenarioTest {
         ensemble.assertServe(Set.of(1, 3), 2, 3);
         ensemble.assertWait(1);
 
-        assertThat(List.of(1, 2, 3)).map(ensemble.site::adviceOf).containsOnly(new Advice.GiveUpOneSide(List.of(1)));
+        assertThat(List.of(1, 2, 3)).map(ensemble.site::adviceOf).containsOnly(new Advice.Rejoin(List.of(1)));
         assertThat(ensemble.site.writesInFiles(1, SimulatedFiles::isZooKeepers)).containsExactly(1, 2);
         ensemble.empty(keepsEnsemble ? new int[] {1} : new int[] {2, 3});
         ensemble.assertServe(Set.of(1, keepsEnsemble ? 3 : 2), 1, 2, 3);
@@ -173,7 +173,7 @@ final class LoneServerScenarioTest {
         ensemble.assertWait(1);
 
         assertThat(ensemble.epoch(3)).isEqualTo(2);
-        assertThat(ensemble.site.adviceOf(1)).isEqualTo(new Advice.GiveUpOneSide(List.of(1)));
+        assertThat(ensemble.site.adviceOf(1)).isEqualTo(new Advice.Rejoin(List.of(1)));
         ensemble.stop(1, 3);
         ensemble.start(1);
         ensemble.assertServe(Set.of(3), 2, 3);
@@ -200,7 +200,7 @@ final class LoneServerScenarioTest {
 
         ensemble.assertServe(Set.of(1, 2), 2, 3);
         assertThat(ensemble.epoch(3)).isOne();
-        assertThat(ensemble.site.adviceOf(1)).isEqualTo(new Advice.GiveUpOneSide(List.of(1)));
+        assertThat(ensemble.site.adviceOf(1)).isEqualTo(new Advice.Rejoin(List.of(1)));
     }
 
     /// The first notifications for it are the last ones from its former time, which show no write.

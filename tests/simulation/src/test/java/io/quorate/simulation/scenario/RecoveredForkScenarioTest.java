@@ -249,7 +249,7 @@ final class RecoveredForkScenarioTest {
         ensemble.runAlone(2);
 
         ensemble.assertWait(1, 2);
-        assertThat(ensemble.site.adviceOf(1)).as(ensemble.site::log).isEqualTo(new Advice.GiveUpOneSide(List.of(3, 4)));
+        assertThat(ensemble.site.adviceOf(1)).as(ensemble.site::log).isEqualTo(new Advice.Rejoin(List.of(3, 4)));
 
         ensemble.empty(3, 4);
         List.of(3, 4).forEach(server -> ensemble.site.configure(server, members));
@@ -285,7 +285,7 @@ final class RecoveredForkScenarioTest {
 
         ensemble.write(1, 3);
 
-        assertThat(ensemble.site.adviceOf(3)).isEqualTo(new Advice.GiveUpOneSide(List.of(1)));
+        assertThat(ensemble.site.adviceOf(3)).isEqualTo(new Advice.Rejoin(List.of(1)));
     }
 
     @Test

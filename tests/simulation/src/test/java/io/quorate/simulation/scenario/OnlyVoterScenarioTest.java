@@ -32,7 +32,7 @@ final class OnlyVoterScenarioTest {
 
         assertThat(List.of(1, 2, 3))
                 .noneMatch(
-                        server -> ensemble.site.scenario().disk(server).fork().open());
+                        server -> ensemble.site.lineageOf(server).isNew());
         ensemble.stop(1);
         ensemble.assertServe(Set.of(1), 2, 3);
     }

@@ -2,6 +2,8 @@ package io.quorate.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.peer.HistorySummary;
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
@@ -58,22 +60,22 @@ final class HealingTest {
         }
     }
 
-    /// The observer has seen an earlier attempt of the first leader. If it kept that birth, it would
-    /// later count as the survivor of an older history, and all voters would yield.
+    /// The observer has seen an earlier attempt of the first leader. If it kept that id, it would later count as
+    /// a server of another ensemble.
     @Test
-    void anObserverTakesTheBirthOfTheLeadersLastAttempt() {
+    void anObserverTakesTheIdOfTheLeadersLastAttempt() {
         ensemble = new LockstepEnsemble(TestConfigs.withObservers(3, 1));
         ensemble.guards = HEALING;
         ensemble.start(4);
 
         joinAfterAFailedAttempt();
 
-        assertThat(birthAt(4)).isEqualTo(birthAt(3));
+        assertThat(idAt(4)).isEqualTo(idAt(3));
     }
 
     /// The leader cannot notify a server that is not a member yet.
     @Test
-    void aJoiningServerDoesNotTakeTheBirthOfAFailedAttempt() {
+    void aJoiningServerDoesNotTakeTheIdOfAFailedAttempt() {
         ensemble = new LockstepEnsemble(3);
         ensemble.guards = HEALING;
         ensemble.start(4, TestConfigs.withObservers(3, 1));
@@ -81,16 +83,16 @@ final class HealingTest {
 
         joinAfterAFailedAttempt();
 
-        assertThat(birthAt(4)).isIn(0L, birthAt(3));
+        assertThat(idAt(4)).isIn(0L, idAt(3));
     }
 
-    private long birthAt(long server) {
-        return ensemble.server(server).disk.roster.historyId();
+    private long idAt(long server) {
+        return ensemble.server(server).disk.roster.lineage().id();
     }
 
     private void joinAfterAFailedAttempt() {
         Vote forThree = new Vote(new ServerId(3), Zxid.ZERO, 1, 0);
-        PeerReport firstAttempt = new PeerReport(false, 0, 1, 0, 0, List.of());
+        PeerReport firstAttempt = PeerReport.NONE.with(false, Progress.NONE, HistorySummary.ofVote(0, Zxid.ZERO), Lineage.shared(1));
         for (long voter : List.of(2L, 3L)) {
             ServerState state = voter == 3 ? ServerState.LEADING : ServerState.FOLLOWING;
             var notification = new ElectionNotification(
@@ -380,8 +382,8 @@ final class HealingTest {
         TestDisk foreign = ensemble.server(1).disk;
         foreign.recoverIn(RECOVERED_EPOCH);
         foreign.progress = Progress.NONE;
-        Set<ServerId> all = ensemble.server(2).disk.roster.enrolledVoters();
-        foreign.roster = new Roster(RECOVERED_EPOCH, all, Map.of(), birthAt(2) + 1, 0, 0);
+        var ancestry = new Lineage.Ancestry(List.of(idAt(2) + 1), Zxid.ZERO, RECOVERED_EPOCH, 1);
+        foreign.roster = Roster.of(Lineage.shared(idAt(2) + 2).withAncestry(ancestry));
         write(3, "/later");
         ensemble.start(1);
         assertAllHave("/later");

@@ -28,7 +28,7 @@ final class LastBackupTest {
         long farFuture = Long.MAX_VALUE / 2;
         ensemble.begin();
         ensemble.kill(1);
-        ensemble.server(1).disk.roster = new Roster(0, Set.of(), Map.of(), 0, farFuture, 0);
+        ensemble.server(1).disk.roster = new Roster(ensemble.server(1).disk.roster.lineage(), Map.of(), farFuture, 0);
         ensemble.start(1);
         ensemble.passUntil(ensemble::allServe);
         assertThat(onDisk(3)).isZero();

@@ -187,7 +187,7 @@ final class MemoryLimitTest {
         createPercentOfTheLimit(start(0), percent);
         ensemble.servers.forEach((id, server) -> {
             ensemble.crash(id);
-            server.disk.roster = new Roster(0, Set.of(), Map.of(new ServerId(id % 3 + 1), LIMIT), 0, 0, 0);
+            server.disk.roster = new Roster(server.disk.roster.lineage(), Map.of(new ServerId(id % 3 + 1), LIMIT), 0, 0);
         });
         restart(heapFor(LIMIT), 1, 2, 3);
 

@@ -141,9 +141,6 @@ final class MeteredServer {
                 log.writeBuffer(txn.encoded());
                 unflushed = txn.zxid();
             }
-            case Effect.SaveFork _ -> {
-                // Only before the first write of a standalone server.
-            }
             case Effect.Progressed _, Effect.SendNotification _ -> {
                 // These depend on the time, not on the number of operations.
             }

@@ -2,7 +2,7 @@ package io.quorate.replica;
 
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.peer.Fork;
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.tree.Tree;
@@ -26,7 +26,6 @@ final class TestDisk {
     Rejoin rejoin = Rejoin.NONE;
 
     Roster roster = Roster.EMPTY;
-    Fork fork = Fork.NONE;
     Progress progress = Progress.NONE;
     boolean syncsLog = true;
 
@@ -148,16 +147,19 @@ final class TestDisk {
         base = backup;
         acceptedEpoch = 1000;
         currentEpoch = 1000;
-        fork = Fork.begin(Fork.Kind.RESTORE, 1000, backup.zxid().value());
+        roster = Roster.of(Lineage.begin(Lineage.Origin.RESTORE, 1000, backup.zxid().value()));
     }
 
-    /// Simulates `quorate recover` of release 0.5.0, which saves no fork.
+    /// Simulates `quorate recover`.
     void recoverIn(long epoch) {
+        var ancestry = new Lineage.Ancestry(roster.lineage().ids(), last(), epoch, currentEpoch);
         base = tree().withZxid(Zxid.startOf(epoch));
         log.clear();
         acceptedEpoch = epoch;
         currentEpoch = epoch;
-        roster = new Roster(epoch, Set.of(), Map.of(), 0, 0, 0);
+        roster = Roster.of(Lineage.begin(Lineage.Origin.RECOVERY, epoch, epoch).withAncestry(ancestry));
+        progress = Progress.NONE;
+        rejoin = Rejoin.NONE;
     }
 
     private void clearHistory() {
@@ -182,8 +184,7 @@ final class TestDisk {
                     progress,
                     true,
                     true,
-                    new Recovered.ReadablePart(last(), Long.MAX_VALUE),
-                    fork);
+                    last());
         }
         Rejoin reason = mayVote ? rejoin : Rejoin.EMPTY;
         return new Recovered(
@@ -199,8 +200,7 @@ final class TestDisk {
                 progress,
                 syncsLog,
                 mayVote,
-                Recovered.ReadablePart.NONE,
-                fork);
+                Zxid.ZERO);
     }
 
     private Tree tree() {
@@ -235,10 +235,6 @@ final class TestDisk {
             case Effect.SavePeerTxnLimits _ -> null;
             case Effect.SaveRoster(Roster saved) -> {
                 roster = saved;
-                yield null;
-            }
-            case Effect.SaveFork(Fork saved) -> {
-                fork = saved;
                 yield null;
             }
             case Effect.ResetEpochs(long accepted) -> {

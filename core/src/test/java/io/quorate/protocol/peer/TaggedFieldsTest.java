@@ -29,10 +29,10 @@ final class TaggedFieldsTest {
     private static final String FLAG = "51756f7261746533";
     private static final String MARKER = "51756f7261746554";
     private static final String REPORT_BYTES =
-            "01 0000000000000001 0000000000000002 0000000000000003 0000000000000004 00000001 0000000000000005";
+            "01 0000000000000001 0000000000000000 0000000000000003 0000000000000004 00000001 0000000000000005";
     private static final String PART_BYTES = "0000000100000002 0000000000000003 00000004";
 
-    private static final PeerReport REPORT = new PeerReport(true, 1, 2, 3, 4, List.of(new ServerId(5)));
+    private static final PeerReport REPORT = new PeerReport(true, 1, 3, 4, List.of(new ServerId(5)));
     private static final Progress PROGRESS = new Progress(
             Map.of(new ServerId(5), new Progress.Mark(Zxid.of(6, 7), 8)),
             List.of(new Progress.EpochStart(6, Zxid.of(4, 9), 10)));
@@ -77,7 +77,7 @@ final class TaggedFieldsTest {
     @Test
     void theBlockKeepsItsBytes() {
         var capabilities = new PeerCapabilities(Set.of(Feature.values()), 1 << 20, 800, 1000);
-        var fields = new TaggedFields(capabilities, true, REPORT.with(true, Progress.NONE, null), PART, "");
+        var fields = new TaggedFields(capabilities, true, REPORT.with(true, Progress.NONE, null, null), PART, "");
         String block = block("00000001 00000008 00000000000001ff"
                 + "00000002 00000004 00100000"
                 + "00000003 00000004 00000320"
@@ -122,8 +122,8 @@ final class TaggedFieldsTest {
     void notificationsCarryTheirFields() {
         var vote = new Vote(new ServerId(3), Zxid.of(2, 5), 1, 2);
         var plain = new ElectionNotification(ServerState.FOLLOWING, vote, 2, "version=0");
-        var history = new HistorySummary(
-                new HistorySummary.Origin(6, 7), 2, Zxid.of(2, 5), Zxid.of(2, 8), true, false, true, false, 9);
+        var history = new HistorySummary(HistorySummary.Condition.INCOMPLETE, 2, Zxid.of(2, 5), Zxid.of(2, 8), false, true, 9, new Holding(Zxid.of(2, 4), 10, 11));
+        var lineage = new Lineage(6, Lineage.Origin.RECOVERY, 4, true, new Lineage.Ancestry(List.of(7L, 0L), Zxid.of(1, 5), 2, 1));
         var full = new ElectionNotification(
                 ServerState.FOLLOWING,
                 vote,
@@ -131,9 +131,7 @@ final class TaggedFieldsTest {
                 "version=0",
                 SERVER,
                 true,
-                REPORT.with(true, PROGRESS, history)
-                        .withFork(new Fork(
-                                -1, Fork.Kind.RECOVERY, 3, 4, 2, Zxid.of(2, 5), true, false, true, Zxid.of(4, 6))),
+                REPORT.with(true, PROGRESS, history, lineage),
                 "version=1");
 
         assertThat(ElectionCodec.write(full)).startsWith(ElectionCodec.write(plain));
@@ -147,7 +145,7 @@ final class TaggedFieldsTest {
         assertThat(ZooKeeperJute.read(Arrays.copyOf(dataOf(learner), 20), new LearnerInfo()))
                 .isEqualTo(new LearnerInfo(1, 0x10000, 0));
         assertThat(dataOf(learner)).startsWith(hex("0000000000000001 00010000 0000000000000000 00000001"));
-        assertThat(dataOf(new PeerMessage.LeaderInfo(1, 0x10000, false, LEADER, 5_000, Fork.NONE)))
+        assertThat(dataOf(new PeerMessage.LeaderInfo(1, 0x10000, false, LEADER, Lineage.shared(5_000))))
                 .startsWith(hex("00010000 00000001"));
         assertThat(dataOf(new PeerMessage.AckEpoch(Zxid.ZERO, OptionalLong.of(3), PART, true)))
                 .startsWith(hex("00000003 00000001"));

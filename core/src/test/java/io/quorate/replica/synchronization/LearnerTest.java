@@ -2,6 +2,7 @@ package io.quorate.replica.synchronization;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.protocol.peer.PeerCapabilities.Feature;
@@ -14,7 +15,7 @@ class LearnerTest {
     private static PeerMessage.LeaderInfo leaderInfo(int protocolVersion) {
         Learner learner = new Learner(new LinkId(1), new Outbox(), 0);
         learner.onLearnerInfo(new PeerMessage.LearnerInfo(false, 6, new ServerId(1), protocolVersion, 0));
-        return learner.leaderInfo(7, PeerCapabilities.of(Feature.EXTENSIONS, Feature.FAILOVER), 5_000, null);
+        return learner.leaderInfo(7, PeerCapabilities.of(Feature.EXTENSIONS, Feature.FAILOVER), Lineage.shared(5_000));
     }
 
     /// A server that supports 40-bit counters reads a number after the version as the first epoch with such

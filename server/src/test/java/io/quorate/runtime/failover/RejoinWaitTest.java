@@ -2,6 +2,8 @@ package io.quorate.runtime.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.peer.Holding;
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.CapturedLog;
 import io.quorate.Loopback;
 import io.quorate.Opened;
@@ -139,15 +141,12 @@ final class RejoinWaitTest {
 
     private static PeerReport report(char kind) {
         var history = new HistorySummary(
-                new HistorySummary.Origin(1, 1),
+                kind == 'r' ? HistorySummary.Condition.INCOMPLETE : HistorySummary.Condition.INTACT,
                 kind == 'e' ? 0 : 1,
                 Zxid.ZERO,
                 Zxid.ZERO,
                 kind != 'r',
-                false,
-                true,
-                false,
-                0);
-        return new PeerReport(kind == 'r', 0, 0, 0, 0, List.of()).with(false, null, history);
+                true, 0, Holding.upTo(Zxid.ZERO));
+        return new PeerReport(kind == 'r', 0, 0, 0, List.of()).with(false, null, history, Lineage.shared(1));
     }
 }

@@ -3,6 +3,8 @@ package io.quorate.runtime.survivor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.runtime.disk.RosterFile;
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
@@ -47,6 +49,7 @@ final class SurvivorTest {
             new StorageSettings(0, 0, true, 100, 1 << 12, true, true, false, SnapshotForm.PLAIN);
     private static final ServerId SELF = new ServerId(2);
     private static final long EPOCH = 100_200;
+    private static final Lineage LOST = Lineage.shared(77);
     private static final Zxid LAST = Zxid.of(1, 30);
 
     private FaultyDisk disk = new FaultyDisk();
@@ -57,6 +60,7 @@ final class SurvivorTest {
         try (DataDirectory files = DataDirectory.open(disk, DATA, LOG, SETTINGS)) {
             Tree tree = StorageWork.recover(files).tree();
             files.epochs().save(3, 1);
+            new RosterFile(files.rosterFile()).write(Roster.of(LOST));
             for (int counter = 1; counter <= LAST.counter(); counter++) {
                 Txn txn = counter == 1
                         ? new Txn.CreateSession(8000)
@@ -81,7 +85,7 @@ final class SurvivorTest {
 
     private void recover() {
         try (Survivor survivor = open()) {
-            survivor.recover(survivor.nextEpoch(SELF, 0), new Survivor.Ensemble(SELF, twoVoters(), 0), 0, () -> {});
+            survivor.recover(survivor.nextEpoch(SELF, 0), new Survivor.Ensemble(SELF, twoVoters(), 0, List.of()), 0, () -> {});
         }
     }
 
@@ -111,7 +115,10 @@ final class SurvivorTest {
         assertThat(started.tree().zxid()).isEqualTo(Zxid.startOf(epoch));
         assertThat(started.acceptedEpoch()).isEqualTo(epoch);
         assertThat(started.currentEpoch()).isEqualTo(epoch);
-        assertThat(started.roster()).isEqualTo(new Roster(epoch, Set.of(), Map.of(), 0, 0, 0));
+        Lineage lineage = started.roster().lineage();
+        assertThat(lineage.origin()).isEqualTo(Lineage.Origin.RECOVERY);
+        assertThat(lineage.recoveredEpoch()).isEqualTo(epoch);
+        assertThat(lineage.replaces(LOST, 1)).isTrue();
         assertThat(started.rejoin()).isEqualTo(Rejoin.NONE);
         assertThat(started.tree().sessionCount()).isZero();
         assertThat(started.tree().find("/2")).isNull();

@@ -4,6 +4,7 @@ import static io.quorate.storage.directory.EpochFiles.ACCEPTED;
 import static io.quorate.storage.directory.EpochFiles.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.model.ServerId;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Recovered;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// An epoch file that is cut short within its number looks like a file that ZooKeeper has written.
 class CutEpochTest {
     private static final Effect.SaveRoster SAVE_ROSTER =
-            new Effect.SaveRoster(new Roster(0, Set.of(new ServerId(1)), Map.of(), 1234, 0, 0));
+            new Effect.SaveRoster(Roster.of(Lineage.shared(1234)));
 
     private final MemoryDirectory server = new MemoryDirectory();
 

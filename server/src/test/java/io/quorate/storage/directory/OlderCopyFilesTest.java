@@ -3,6 +3,7 @@ package io.quorate.storage.directory;
 import static io.quorate.storage.directory.MemoryDirectory.FILES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.Progress;
@@ -55,7 +56,7 @@ final class OlderCopyFilesTest {
 
     @Test
     void theRosterKeepsTheTimeOfJoining() {
-        Roster roster = new Roster(0, Set.of(), Map.of(), 1, 2, 3);
+        Roster roster = new Roster(Lineage.shared(1), Map.of(), 2, 3);
         server.run(new Effect.SaveRoster(roster));
 
         assertThat(server.run().roster()).isEqualTo(roster);

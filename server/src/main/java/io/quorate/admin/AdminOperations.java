@@ -2,7 +2,9 @@ package io.quorate.admin;
 
 import io.quorate.model.SessionId;
 import io.quorate.replica.LinkId;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
 
 /// What an operator can reset, set or close on a running server. A server without such a part does nothing.
 public interface AdminOperations {
@@ -54,5 +56,10 @@ public interface AdminOperations {
     /// @return the number of closed connections
     default int shedConnections(int percentage) {
         return 0;
+    }
+
+    /// Returns the reply to a {@link RejoinWord}; null closes the connection. May block.
+    default @Nullable String rejoin(String argument, InetAddress from) {
+        return null;
     }
 }

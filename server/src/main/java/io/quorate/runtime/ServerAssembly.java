@@ -31,6 +31,7 @@ import io.quorate.runtime.failover.GracefulStop;
 import io.quorate.runtime.failover.RejoinWait;
 import io.quorate.runtime.http.AdminCallRunner;
 import io.quorate.runtime.http.AdminPorts;
+import io.quorate.runtime.http.RejoinCalls;
 import io.quorate.runtime.http.SnapshotEndpoints;
 import io.quorate.runtime.http.SnapshotRestorer;
 import io.quorate.runtime.lifecycle.BackgroundTimer;
@@ -161,6 +162,7 @@ record ServerAssembly(
         ReplicaLoop loop =
                 new ReplicaLoop(replica, loops.replicaLoop(), inbox, effects, stats, replicaMetrics, fatalErrors);
         stats.attach(loop);
+        stats.setRejoinWord(new RejoinCalls(stats, audit)::answer);
         if (peers != null) {
             stats.attach(peers.quorum());
             addPeerCredentials(peers, credentials);

@@ -71,6 +71,10 @@ record MembersChange(
 
     /// Where the former content of {@link #file} is kept.
     Path copy() {
+        return copyOf(Path.of(String.valueOf(file)), epoch);
+    }
+
+    static Path copyOf(Path file, long epoch) {
         return Path.of(file + ".before-recovery-" + epoch);
     }
 

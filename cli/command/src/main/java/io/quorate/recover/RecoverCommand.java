@@ -112,19 +112,7 @@ public final class RecoverCommand extends Subcommand {
     }
 
     private static Survivor open(ServerConfig config) {
-        ServerConfig.Storage storage = config.storage();
         ServerConfig.Directories directories = config.directories();
-        // A missing dataLogDir is not created: it may be a volume that is not mounted, with the newest txns.
-        StorageSettings settings = new StorageSettings(
-                0,
-                0,
-                true,
-                storage.recentTxns(),
-                storage.maxRecordBytes(),
-                false,
-                false,
-                storage.trustEmptySnapshot(),
-                storage.snapshotForm());
         if (!Files.isDirectory(directories.logs())) {
             throw new CommandException(directories.logs() + " does not exist. Mount it, or if the txn log is lost,"
                     + " create it empty to continue from the last snapshot.");
@@ -135,7 +123,7 @@ public final class RecoverCommand extends Subcommand {
                     new RealDisk(),
                     directories.data(),
                     directories.log(),
-                    settings,
+                    StoppedServer.settings(config),
                     config.znodes().ttlForms());
         } catch (StorageFailure e) {
             throw new CommandException("Cannot recover from this server: " + e.getMessage() + ". "
@@ -200,15 +188,11 @@ public final class RecoverCommand extends Subcommand {
         return new Survivor.Ensemble(membership.self(), membership.ensemble(), seenEpoch, seenIds);
     }
 
-    /// Finds a server that runs on the files without locking them, as ZooKeeper does.
     private static void checkStopped(ServerConfig config) {
-        int timeoutMillis = config.membership().connectTimeoutMillis();
-        for (ServerAddress own : LocalConfigs.clientAddresses(config)) {
-            if (Probe.whyClosed(own.host(), own.port(), timeoutMillis).isEmpty()) {
-                throw new CommandException(
-                        "A server listens on the client port " + own.port() + ". Stop this server first.");
-            }
-        }
+        StoppedServer.openClientPort(config).ifPresent(own -> {
+            throw new CommandException(
+                    "A server listens on the client port " + own.port() + ". Stop this server first.");
+        });
     }
 
     private Set<ServerId> lostIds(ServerConfig.Membership membership) {

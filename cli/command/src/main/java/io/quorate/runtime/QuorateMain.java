@@ -9,6 +9,7 @@ import io.quorate.ensemble.ClientsCommand;
 import io.quorate.ensemble.LeaderCommand;
 import io.quorate.ensemble.MembersCommand;
 import io.quorate.ensemble.RebalanceCommand;
+import io.quorate.ensemble.RejoinCommand;
 import io.quorate.ensemble.ReloadCommand;
 import io.quorate.history.HistoryCommand;
 import io.quorate.init.InitCommand;
@@ -68,7 +69,7 @@ public final class QuorateMain extends Subcommand {
                     List.of()),
             new CommandList.Group(
                     "Protect data",
-                    List.of(BackupCommand.class, UndeleteCommand.class, RestoreCommand.class, RecoverCommand.class),
+                    List.of(BackupCommand.class, UndeleteCommand.class, RestoreCommand.class, RecoverCommand.class, RejoinCommand.class),
                     List.of()),
             new CommandList.Group(
                     "Work with files",

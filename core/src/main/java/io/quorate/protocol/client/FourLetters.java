@@ -9,6 +9,11 @@ public final class FourLetters {
     /// The name for the four bytes that telnet sends on Ctrl-C.
     public static final String TELNET_CLOSE = "telnet close";
 
+    /// The word of `quorate rejoin`. Its argument is ASCII text, padded with spaces to {@link #TEXT_BYTES}.
+    public static final String REJOIN = "rejn";
+
+    public static final int TEXT_BYTES = 1024;
+
     private static final int TELNET_CLOSE_BYTES = 0xfff4fffd;
 
     /// The letters `stmk`.
@@ -35,11 +40,17 @@ public final class FourLetters {
 
     /// How many bytes follow the word.
     public static int argumentBytes(int bytes) {
+        if (word(bytes).equals(REJOIN)) {
+            return TEXT_BYTES;
+        }
         return bytes == SET_TRACE_MASK || bytes == SESSION || bytes == LAST_HOUR ? Long.BYTES : 0;
     }
 
     /// @param argument the bytes after the word
     public static String word(int bytes, byte[] argument) {
+        if (argument.length == TEXT_BYTES) {
+            return word(bytes) + " " + new String(argument, StandardCharsets.US_ASCII);
+        }
         return word(bytes) + (argument.length == 0 ? "" : " " + new BigInteger(argument));
     }
 

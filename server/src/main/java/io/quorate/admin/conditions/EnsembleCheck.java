@@ -127,11 +127,11 @@ public record EnsembleCheck(
         }
         if (status.rejoining().lacksQuorum()) {
             return Sentence.of(
-                    "Too many voters have lost their data: see docs/troubleshooting.md#the-majority-is-lost.");
+                    "Too many voters are empty or rejoining. Start all voters. If data is lost, see docs/troubleshooting.md#the-majority-is-lost.");
         }
         if (status.rejoining().reason() == Rejoin.SUPERSEDED) {
             return Sentence.of(
-                    "The ensemble has another history. Start its voters, and do not recover: this server joins when they have a leader that lists it as a voter.");
+                    "This server has given up its history. Start the other voters, and do not recover: this server joins when they have a leader that lists it as a voter.");
         }
         List<ServerId> withData = reached.stream()
                 .filter(voter -> !status.rejoining().servers().contains(voter))

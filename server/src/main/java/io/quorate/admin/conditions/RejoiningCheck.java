@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Whether servers have lost their data, and whether the others can give it back.
+/// Whether servers wait for a leader's data, and whether they can get it. An empty server may be new, so no text says
+/// that data was lost.
 public record RejoiningCheck(Supplier<Rejoining> state, Supplier<@Nullable Impasse> impasses)
         implements ConditionCheck {
 
@@ -18,7 +19,7 @@ public record RejoiningCheck(Supplier<Rejoining> state, Supplier<@Nullable Impas
         if (impasse != null && impasse.cause() == Impasse.Cause.OTHER_HISTORY) {
             return List.of(ConditionKind.REJOINING.with(
                     Sentence.of(
-                            "Servers that have acknowledged writes without the ensemble do not join it: %s.",
+                            "Servers with writes of another history wait, and serve no clients: %s.",
                             Amounts.list(impasse.servers())),
                     ImpasseAdvice.of(impasse)));
         }
@@ -27,14 +28,14 @@ public record RejoiningCheck(Supplier<Rejoining> state, Supplier<@Nullable Impas
             return List.of(
                     ConditionKind.REJOINING_WITHOUT_QUORUM.with(
                             Sentence.of(
-                                    "No leader can be elected: without the voters that have lost their data (%s), there is no quorum.",
+                                    "No leader can be elected: without the voters that are empty or rejoining (%s), there is no quorum.",
                                     Amounts.list(now.servers())),
                             adviceOr(
                                     Sentence.of(
-                                            "Bring their data directories back. If they are lost for good, stop the server with the newest data and run quorate recover there."))));
+                                            "Start all voters, and bring back any data directories that are missing. If they are lost for good, stop the server with the newest data and run quorate recover there."))));
         }
         Sentence sentence = switch (now.reason()) {
-            case EMPTY -> Sentence.of("This server has lost its data, and is rejoining.");
+            case EMPTY -> Sentence.of("This server is new or has lost its data, and is rejoining.");
             case DAMAGED -> Sentence.of("This server has damaged files, and is rejoining.");
             case SUPERSEDED ->
                 Sentence.of("This server has a history that the ensemble has abandoned, and is rejoining.");
@@ -42,10 +43,11 @@ public record RejoiningCheck(Supplier<Rejoining> state, Supplier<@Nullable Impas
             case NONE ->
                 now.servers().size() == 1
                         ? Sentence.of(
-                                "Server %s has lost its data, and is rejoining.",
+                                "Server %s is rejoining: it waits for the leader's data.",
                                 now.servers().getFirst())
                         : Sentence.of(
-                                "Servers %s have lost their data, and are rejoining.", Amounts.list(now.servers()));
+                                "Servers %s are rejoining: they wait for the leader's data.",
+                                Amounts.list(now.servers()));
         };
         if (now.reason() == Rejoin.NONE && now.servers().isEmpty()) {
             return List.of();

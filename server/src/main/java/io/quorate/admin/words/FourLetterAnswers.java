@@ -8,6 +8,7 @@ import io.quorate.admin.LoadReport;
 import io.quorate.admin.Logins;
 import io.quorate.admin.Mode;
 import io.quorate.admin.Numbers;
+import io.quorate.admin.RejoinWord;
 import io.quorate.admin.ServerStats;
 import io.quorate.admin.conditions.Condition;
 import io.quorate.admin.conditions.ConditionJson;
@@ -23,6 +24,7 @@ import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Status;
 import io.quorate.transport.clients.FourLetterWords;
 import io.quorate.transport.clients.statistics.Connections;
+import java.net.InetAddress;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -98,11 +100,19 @@ public final class FourLetterAnswers implements FourLetterWords {
 
     @Override
     public boolean allows(String word) {
-        return word.equals("srvr") || word.equals(ConditionJson.WORD) || isListed(word);
+        return word.equals("srvr") || word.equals(ConditionJson.WORD) || word.equals(RejoinWord.WORD) || isListed(word);
     }
 
     private boolean isListed(String word) {
         return allowed.contains("*") || allowed.contains(word);
+    }
+
+    /// The word of `quorate rejoin` has its own credentials, so the whitelist does not apply.
+    @Override
+    public @Nullable String answer(String command, Connections connections, InetAddress from) {
+        return command.startsWith(RejoinWord.WORD + " ")
+                ? stats.operations().rejoin(command.substring(RejoinWord.WORD.length() + 1), from)
+                : answer(command, connections);
     }
 
     @Override

@@ -157,6 +157,17 @@ public final class AuditLog implements AutoCloseable {
         add(() -> log(line, successful));
     }
 
+    /// @param user empty if the sender is not an operator
+    public void rejoinRequested(String user, String address, boolean successful) {
+        String line = new AuditLine()
+                .with("user", user)
+                .with("ip", address)
+                .with("operation", "rejoin")
+                .with("result", successful ? "success" : FAILURE)
+                .toString();
+        add(() -> log(line, successful));
+    }
+
     /// Logs the shutdown and waits until all lines are written. Call it after all producers have stopped.
     @Override
     public void close() {

@@ -4,12 +4,17 @@ import io.quorate.admin.Fields;
 import io.quorate.admin.Json;
 import io.quorate.admin.Mode;
 import io.quorate.admin.ServerStats;
+import io.quorate.admin.conditions.Condition;
 import io.quorate.admin.conditions.ConditionJson;
+import io.quorate.admin.conditions.ImpasseAdvice;
+import io.quorate.model.Sentence;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.Status;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Liveness, readiness and a health report, for supervisors, load balancers and alerts.
 final class Health {
@@ -20,6 +25,8 @@ final class Health {
 
     /// The last known value, which is reported while the disk is stalled.
     private volatile long freeLogBytes = UNKNOWN;
+
+    private @Nullable Sentence firstChoice;
 
     Health(ServerStats stats) {
         this.stats = stats;
@@ -36,11 +43,29 @@ final class Health {
         return stats.status().serving() && isWorking();
     }
 
-    /// A further line for `/ready` if the operator must wait for this server; otherwise empty.
+    /// A further line for `/ready` if this server needs the operator's command or patience; otherwise empty.
     String readinessAdvice() {
+        Optional<Sentence> choice = stats.conditions().stream()
+                .map(Condition::advice)
+                .filter(ImpasseAdvice::isChoice)
+                .findFirst();
+        Sentence shown = firstOf(choice.orElse(null));
+        if (shown != null) {
+            return shown + "\n";
+        }
         return stats.status().rejoining().reason() == Rejoin.NONE
                 ? ""
                 : "This server is rejoining, and does not count for a quorum. Stop no other voter until it is ready.\n";
+    }
+
+    /// Kubernetes merges only the events with equal texts, so the holdings stay those of the first reply.
+    private synchronized @Nullable Sentence firstOf(@Nullable Sentence choice) {
+        if (choice == null
+                || firstChoice == null
+                || !ImpasseAdvice.gist(firstChoice).equals(ImpasseAdvice.gist(choice))) {
+            firstChoice = choice;
+        }
+        return firstChoice;
     }
 
     /// Unlike {@link #isReady}, this includes a leader with `leaderServes=no`.

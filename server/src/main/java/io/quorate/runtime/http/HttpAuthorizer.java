@@ -40,7 +40,7 @@ public final class HttpAuthorizer {
     ///
     /// @param identities those that the sender has proven
     public boolean mayInspect(WebRequest request, List<Identity> identities, List<Acl> rootAcl) {
-        return token.isIn(request) || isNamed(identities, rootAcl);
+        return token.isIn(request) || isNamed(settings, identities, rootAcl);
     }
 
     /// Whether the sender may download or replace all znodes, and change the ensemble. A token that guards the whole
@@ -48,11 +48,12 @@ public final class HttpAuthorizer {
     ///
     /// @param identities those that the sender has proven
     public boolean mayOperate(WebRequest request, List<Identity> identities, List<Acl> rootAcl) {
-        return isNamed(identities, rootAcl)
+        return isNamed(settings, identities, rootAcl)
                 || (token.isIn(request) && (!token.guardsPort() || grantsAll(settings, rootAcl, identities)));
     }
 
-    private boolean isNamed(List<Identity> identities, List<Acl> rootAcl) {
+    /// Whether a login is the super user, or has all permissions on the root.
+    static boolean isNamed(AuthSettings settings, List<Identity> identities, List<Acl> rootAcl) {
         List<Acl> logins = rootAcl.stream()
                 .filter(entry -> !entry.identity().equals(Identity.ANYONE)
                         && !entry.identity().scheme().equals(IpScheme.NAME))
@@ -101,7 +102,7 @@ public final class HttpAuthorizer {
     }
 
     /// The sender's address, and the logins in the header `Authorization`.
-    List<Identity> identities(WebRequest request) {
+    public List<Identity> identities(WebRequest request) {
         List<Identity> identities = new ArrayList<>(List.of(addressOf(request)));
         identities.addAll(logins(request));
         return identities;

@@ -13,6 +13,7 @@ import io.quorate.admin.conditions.ElectionCheck;
 import io.quorate.admin.conditions.EnsembleCheck;
 import io.quorate.admin.conditions.FlushCheck;
 import io.quorate.admin.conditions.HeapCheck;
+import io.quorate.admin.conditions.ImpasseAdvice;
 import io.quorate.admin.conditions.LostWritesCheck;
 import io.quorate.admin.conditions.RejoiningCheck;
 import io.quorate.admin.conditions.RuleCheck;
@@ -136,8 +137,9 @@ public final class ConditionMonitor {
             Set<Sentence> before = logged.computeIfAbsent(condition.kind(), ignored -> new HashSet<>());
             boolean begins = before.isEmpty();
             // What a server waits for changes as other servers start. If each attempt fails, it also repeats.
-            boolean mayChange = condition.is(ConditionKind.NOT_SERVING) && before.size() <= MAX_CHANGES;
-            if ((begins || mayChange) && before.add(condition.advice())) {
+            boolean mayChange = (condition.is(ConditionKind.NOT_SERVING) && before.size() <= MAX_CHANGES)
+                    || ImpasseAdvice.isChoice(condition.advice());
+            if ((begins || mayChange) && before.add(ImpasseAdvice.gist(condition.advice()))) {
                 LOG.atLevel(condition.severity() == Severity.NOTE ? Level.INFO : Level.WARN)
                         .log(
                                 "Condition {} has {}: {} {}",

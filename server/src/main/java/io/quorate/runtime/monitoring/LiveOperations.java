@@ -6,7 +6,10 @@ import io.quorate.replica.Event;
 import io.quorate.replica.LinkId;
 import io.quorate.transport.clients.ClientListener;
 import io.quorate.transport.quorum.QuorumPort;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /// The admin operations of a running server. Any thread may call them.
 record LiveOperations(LiveServerStats stats) implements AdminOperations {
@@ -93,5 +96,11 @@ record LiveOperations(LiveServerStats stats) implements AdminOperations {
     public int shedConnections(int percentage) {
         ClientListener listener = stats.clientListener();
         return listener == null ? 0 : listener.shed(percentage);
+    }
+
+    @Override
+    public @Nullable String rejoin(String argument, InetAddress from) {
+        BiFunction<String, InetAddress, String> answers = stats.rejoinWord();
+        return answers == null ? null : answers.apply(argument, from);
     }
 }

@@ -58,6 +58,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -102,6 +103,8 @@ public final class LiveServerStats implements ServerStats {
     private volatile @Nullable ClientListener clients;
     private volatile @Nullable ReplicaAccess replica;
     private volatile @Nullable QuorumPort learners;
+    private final RejoinRequests rejoinRequests = new RejoinRequests(this::post);
+    private volatile @Nullable BiFunction<String, InetAddress, String> rejoinWord;
 
     public LiveServerStats(ServerConfig config, String version, Measurements measurements, Replica initialReplica) {
         this.liveConfig = new LiveConfig(config, this::post);
@@ -232,6 +235,20 @@ public final class LiveServerStats implements ServerStats {
     /// Changes the leader at an operator's request.
     public LeaderChanges leaderChanges() {
         return leaderChanges;
+    }
+
+    public RejoinRequests rejoinRequests() {
+        return rejoinRequests;
+    }
+
+    /// @param answers returns the reply to the argument of the word, from that address
+    public void setRejoinWord(BiFunction<String, InetAddress, String> answers) {
+        rejoinWord = answers;
+    }
+
+    @Nullable
+    BiFunction<String, InetAddress, String> rejoinWord() {
+        return rejoinWord;
     }
 
     public void markStopping() {

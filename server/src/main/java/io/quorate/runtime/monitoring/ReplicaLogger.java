@@ -38,6 +38,7 @@ public final class ReplicaLogger {
     private final @Nullable AuditLog audit;
     private final ReadinessLog readiness;
     private final RecentEvents recentEvents;
+    private final RejoinRequests rejoinRequests;
     private final Consumer<Effect.Restored> onRestored;
     private final Consumer<String> onHandOverRefused;
     private final Consumer<Progress> onProgress;
@@ -59,6 +60,7 @@ public final class ReplicaLogger {
         this.onAdminCall = onAdminCall;
         this.cannotRejoin = cannotRejoin;
         this.recentEvents = stats.recentEvents();
+        this.rejoinRequests = stats.rejoinRequests();
         this.onRestored = onRestored;
         this.onHandOverRefused = stats.leaderChanges()::onRefused;
         this.audit = audit;
@@ -128,7 +130,7 @@ public final class ReplicaLogger {
             case Effect.Progressed(Progress progress) -> onProgress.accept(progress);
             case Effect.CannotRejoin(var servers) -> throw cannotRejoin.apply(servers);
             case Effect.ImpasseChanged(var impasse) -> recentEvents.onImpasse(impasse);
-            case Effect.RejoinAnswered(var refusal) -> LOG.info("quorate rejoin: {}", refusal == null ? "done" : refusal);
+            case Effect.RejoinAnswered(var refusal) -> rejoinRequests.onAnswered(refusal);
             case Effect.HistoryChosen(var holder, var last) ->
                 LOG.warn(
                         "No quorum of the voters has the same history. The ensemble goes on"

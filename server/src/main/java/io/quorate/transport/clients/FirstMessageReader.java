@@ -54,7 +54,8 @@ record FirstMessageReader(ClientListener listener) {
         Thread.ofVirtual().name("four-letter-word").start(() -> {
             String answer = null;
             try {
-                answer = listener.words().answer(word, listener.table());
+                answer = listener.words()
+                        .answer(word, listener.table(), connection.remote().getAddress());
             } finally {
                 connection.sendWordReply(letters, answer);
             }

@@ -2,6 +2,7 @@ package io.quorate.transport.clients;
 
 import io.quorate.protocol.client.FourLetters;
 import io.quorate.transport.clients.statistics.Connections;
+import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /// Answers four-letter words, which an operator sends at the start of a connection instead of a handshake.
@@ -15,8 +16,13 @@ public interface FourLetterWords {
     /// it may wait for the replica.
     ///
     /// @param word four lower-case letters, or {@link FourLetters#TELNET_CLOSE}; an argument follows after a
-    ///     space, as a decimal number
+    ///     space, as a decimal number or as text
     /// @param connections a snapshot of this listener's connections
     @Nullable
     String answer(String word, Connections connections);
+
+    /// The same, for an implementation that needs the sender's address.
+    default @Nullable String answer(String word, Connections connections, InetAddress from) {
+        return answer(word, connections);
+    }
 }

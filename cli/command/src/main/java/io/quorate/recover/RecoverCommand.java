@@ -175,7 +175,6 @@ public final class RecoverCommand extends Subcommand {
 
     private static Survivor.Ensemble ensembleOf(ServerConfig.Membership membership, List<MemberState> others) {
         long seenEpoch = others.stream()
-                .filter(member -> member.kind() == MemberState.Kind.WITH_DATA)
                 .mapToLong(MemberState::epoch)
                 .max()
                 .orElse(0);

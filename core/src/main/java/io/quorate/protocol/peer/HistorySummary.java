@@ -32,8 +32,10 @@ public record HistorySummary(
 
     public enum Condition {
         INTACT,
-        /// It may lack txns that the server has acknowledged.
+        /// The server has not finished taking a leader's history.
         INCOMPLETE,
+        /// It is an older copy.
+        OUTDATED,
         DAMAGED,
         /// The server will set it aside for any leader's.
         GIVEN_UP
@@ -80,7 +82,7 @@ public record HistorySummary(
     /// Reads all after the id.
     ///
     /// @param recoveredEpoch with `isFork`, tells the condition in a summary of release 0.6.0
-    static HistorySummary read(JuteReader in, long recoveredEpoch, boolean isFork) {
+    static HistorySummary read(JuteReader in, boolean isOutdated, long recoveredEpoch, boolean isFork) {
         long _ = in.readLong();
         long epoch = in.readLong();
         Zxid last = new Zxid(in.readLong());
@@ -93,7 +95,7 @@ public record HistorySummary(
         boolean hasMore = in.remaining() > 0;
         boolean intact = hasMore ? in.readBoolean() : votes || isFork;
         boolean givenUp = hasMore ? in.readBoolean() : epoch < recoveredEpoch;
-        Condition usable = intact ? Condition.INTACT : Condition.INCOMPLETE;
+        Condition usable = intact ? Condition.INTACT : isOutdated ? Condition.OUTDATED : Condition.INCOMPLETE;
         return new HistorySummary(
                 damaged ? Condition.DAMAGED : givenUp ? Condition.GIVEN_UP : usable,
                 epoch,

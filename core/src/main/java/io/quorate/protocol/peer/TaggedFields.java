@@ -195,17 +195,18 @@ record TaggedFields(
     private static PeerReport decodeReport(Map<Integer, JuteReader> values) {
         PeerReport report = valueOr(PeerReport.NONE, values.get(REPORT), PeerReport::read);
         Fork fork = valueOr(Fork.NONE, values.get(FORK), Fork::read);
+        JuteReader progress = values.get(PROGRESS);
+        boolean isOutdated = progress != null && progress.readBoolean();
         JuteReader summary = values.get(HISTORY);
         long id = valueOr(report.historyId(), summary, JuteReader::readLong);
         HistorySummary history =
-                summary == null ? null : HistorySummary.read(summary, report.recoveredEpoch(), fork.open());
+                summary == null ? null : HistorySummary.read(summary, isOutdated, report.recoveredEpoch(), fork.open());
         // Release 0.6.0 also reports a recovery of which it has only heard.
         long recoveredEpoch = history != null && history.epoch() < report.recoveredEpoch() ? 0 : report.recoveredEpoch();
         Lineage lineage = values.containsKey(FORK) ? fork.lineage(id, recoveredEpoch) : null;
         JuteReader own = values.get(LINEAGE);
-        JuteReader progress = values.get(PROGRESS);
         return report.with(
-                progress != null && progress.readBoolean(),
+                isOutdated,
                 progress == null ? null : Progress.read(progress),
                 history,
                 own == null ? lineage : Lineage.read(own));

@@ -56,7 +56,7 @@ public record Answer(
     /// False for a server that fits every history.
     public boolean hasHistory() {
         return switch (history.condition()) {
-            case INTACT -> history.hasTxns() || history.epoch() > 0;
+            case INTACT, OUTDATED -> history.hasTxns() || history.epoch() > 0;
             case INCOMPLETE -> history.hasTxns();
             case DAMAGED -> history.hasTxns() || lineage.id() != 0;
             case GIVEN_UP -> false;

@@ -1,6 +1,6 @@
 package io.quorate.replica.voting;
 
-import io.quorate.protocol.peer.Lineage.Origin;
+import io.quorate.protocol.peer.HistorySummary.Condition;
 import io.quorate.zab.quorum.Configurations;
 import java.util.Comparator;
 import java.util.List;
@@ -53,26 +53,42 @@ record Electorate(Configurations configurations, List<Answer> voters, boolean ma
 
     /// No second voter has acknowledged a txn of a new history, so no elector can have lost one.
     private boolean acceptsOffer(Answer elector, Answer candidate) {
-        Origin origin = candidate.lineage().origin();
-        if (origin == Origin.RECOVERY) {
-            if (!elector.isForeignTo(candidate)) {
-                // The candidate may have crashed just before it learned that a quorum has its history.
-                return elector.history().knownEpoch() <= candidate.history().knownEpoch();
-            }
-            boolean isReplaced = (elector.isZooKeeper() || candidate.replaces(elector))
-                    && elector.history().epoch() <= candidate.lineage().ancestry().seenEpoch();
-            return !elector.isUsed()
-                    || elector.history().isDamaged()
-                    || (isReplaced && !isQuorum(other -> other.hasHistory() && votesWith(other, elector)));
+        return switch (candidate.lineage().origin()) {
+            case RECOVERY -> voters.stream().allMatch(voter -> mayGiveWayTo(voter, candidate));
+            // Empty servers that may elect each other may as well elect one server's data.
+            case SEED, ONLY_VOTER ->
+                mayBeginByMajority
+                        && !elector.hasHistory()
+                        && voters.stream()
+                                .filter(other ->
+                                        other.hasHistory() || other.history().isDamaged())
+                                .allMatch(other -> other.lineage().isNew() && !other.isForeignTo(candidate));
+            case SHARED -> candidate.lineage().recoveredEpoch() > 0 && wasJoining(elector, candidate);
+            // The operator may have meant a restore to replace only that server's files.
+            case RESTORE, STANDALONE, APART -> false;
+        };
+    }
+
+    /// A voter keeps what it has gained since `quorate recover` looked, and a history that has a quorum after all.
+    private boolean mayGiveWayTo(Answer voter, Answer recovered) {
+        if (!voter.isForeignTo(recovered)) {
+            return !voter.hasHistory() || !voter.history().isBeyond(recovered.history());
         }
-        // Empty servers that may elect each other may as well elect one server's data. A restore waits for all
-        // voters, because the operator may have meant it to replace only that server's files.
-        return (origin == Origin.SEED || origin == Origin.ONLY_VOTER)
-                && mayBeginByMajority
-                && !elector.hasHistory()
-                && voters.stream()
-                        .filter(other -> other.hasHistory() || other.history().isDamaged())
-                        .allMatch(other -> other.lineage().isNew() && !other.isForeignTo(candidate));
+        if (!voter.isUsed() || voter.history().isDamaged()) {
+            return true;
+        }
+        return (voter.isZooKeeper() || recovered.replaces(voter))
+                && voter.history().epoch() <= recovered.lineage().ancestry().seenEpoch()
+                && !isQuorum(other -> other.hasHistory() && votesWith(other, voter));
+    }
+
+    /// A crash must not make a recovery need the voters that are lost.
+    private static boolean wasJoining(Answer elector, Answer leader) {
+        long accepted = elector.history().knownEpoch();
+        return elector.history().condition() == Condition.INCOMPLETE
+                && !elector.isForeignTo(leader)
+                && accepted >= leader.history().epoch()
+                && accepted <= leader.history().knownEpoch();
     }
 
     private boolean isQuorum(Predicate<Answer> filter) {

@@ -1,5 +1,6 @@
 package io.quorate.replica.voting;
 
+import java.util.List;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
@@ -43,6 +44,11 @@ public final class MemberLists {
         if (self.hasHistory() && (sender == null || !sender.hasHistory() || sender.isForeignTo(self))) {
             return false;
         }
+        EnsembleConfig theirs = self.hasHistory() ? null : membership.tryParse(notification.config());
+        if (theirs != null && theirs.isQuorum(List.of(self.server()))) {
+            // It would serve an empty tree.
+            return false;
+        }
         if (notification.state() == ServerState.LEADING && isLeftOver(from, notification)) {
             forgetVersionAbove(notification.config());
         }
@@ -56,7 +62,10 @@ public final class MemberLists {
         if (!own.answer().hasHistory()) {
             return version.isEpochStart() || answers.isQuorum(answers.sideOf(leader));
         }
-        return version.value() == firstVersion
+        EnsembleConfig theirs = membership.tryParse(leaders.config());
+        boolean changesNothing =
+                theirs != null && theirs.withVersion(version.value()).equals(membership.config());
+        return (version.value() == firstVersion || changesNothing)
                 && (version.isEpochStart() || version.epoch() > leaders.vote().peerEpoch())
                 && answers.isQuorum(answers.sideOf(leader));
     }

@@ -71,7 +71,7 @@ final class OwnHistory {
         Lineage saved = lineage();
         long epoch = history.currentEpoch();
         if (saved.isNew() ? epoch > saved.aloneEpoch() : epoch > marks.lastEpoch()) {
-            // This release leaves a record of each epoch, so ZooKeeper has run the last one.
+            // This release leaves a record of each epoch, so ZooKeeper may have run the last one.
             reports.setLineage((saved.origin() == Origin.STANDALONE ? Lineage.NONE : saved.asShared()).withZooKeeper());
         }
         if (settings.standalone()) {
@@ -79,8 +79,9 @@ final class OwnHistory {
         }
         // Only a standalone ZooKeeper stays in epoch 0.
         if (lineage().origin() == Origin.STANDALONE || (saved.id() == 0 && epoch == 0 && hasTxns())) {
+            // With the epoch, a member that has run alone without any txn does not get its former id back.
             long digest = history.tree().digest().treeDigest();
-            part(Origin.SEED, Lineage.seedOf(history.lastLogged(), digest));
+            part(Origin.SEED, Lineage.seedOf(history.lastLogged(), digest) - epoch);
             if (right.reason() == Rejoin.NONE && !isWritten()) {
                 history.discard(0);
                 forget();
@@ -139,8 +140,15 @@ final class OwnHistory {
         if (isEmpty()) {
             drawId();
         }
-        if (lineage().isNew() || isQuorumAlone()) {
+        if (isQuorumAlone()) {
             reports.setLineage(lineage().withOrigin(lineage().isNew() ? lineage().origin() : Origin.ONLY_VOTER, epoch));
+        }
+    }
+
+    /// Once this server has begun an epoch with other voters, they may have gone on without it.
+    void onLooking() {
+        if (history.currentEpoch() > lineage().aloneEpoch()) {
+            reports.setLineage(lineage().asShared());
         }
     }
 
@@ -202,7 +210,8 @@ final class OwnHistory {
         Condition condition = switch (right.reason()) {
             case NONE -> Condition.INTACT;
             case SUPERSEDED -> Condition.GIVEN_UP;
-            default -> Condition.INCOMPLETE;
+            case OUTDATED -> Condition.OUTDATED;
+            case EMPTY, DAMAGED -> Condition.INCOMPLETE;
         };
         var summary = new HistorySummary(
                 condition,

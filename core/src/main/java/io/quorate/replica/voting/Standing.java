@@ -348,6 +348,8 @@ public final class Standing {
         isServing = false;
         if (leading) {
             rollbacks.onJoining();
+        } else {
+            own.onLooking();
         }
         judge(!leading);
     }

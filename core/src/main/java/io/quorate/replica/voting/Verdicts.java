@@ -77,7 +77,7 @@ final class Verdicts {
             boolean lacksElectors = self.lineage().isNew() && !present.canElect(self);
             right.limitTo(lacksElectors || present.yields(self) ? new Abstaining(Rejoin.NONE) : null);
         }
-        Impasse alone = self.hasHistory() && !self.history().isDamaged() ? null : findServerAlone();
+        Impasse alone = findServerAlone();
         return alone == null ? impasse : alone;
     }
 
@@ -92,6 +92,7 @@ final class Verdicts {
         return answers.voters(Peer::servesAlone).stream()
                 .filter(other -> other.isUsed()
                         && (!self.isUsed()
+                                || membership.configurations().isIndispensable(other.server())
                                 || other.lineage().origin() == Origin.RECOVERY
                                 || (!marks.hasSynchronized()
                                         && other.lineage().continues(self.lineage(), self.history().last()))))
@@ -153,6 +154,10 @@ final class Verdicts {
         }
         RollCall call = new RollCall(configurations, looking, mayStartEmpty);
         Impasse impasse = call.impasse();
+        if (impasse != null && !impasse.sides().isEmpty() && self.lineage().origin() == Origin.RECOVERY) {
+            // The operator chooses anew. The recovery would win as soon as one side has given up.
+            own.setApart();
+        }
         if (impasse == null && configurations.isVoter(self.server())) {
             Answer winner = call.winner();
             if (self.isForeignTo(winner) || self.history().isBeyond(winner.history())) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Directories that have one fork's name, or its files, and have then been used separately.
+/// Directories that have one server's files, and have then been used separately.
 final class CopiedForkScenarioTest {
     private static final Members OBSERVED = new Members(List.of(1), List.of(2));
 
@@ -37,23 +37,24 @@ final class CopiedForkScenarioTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void theOriginalBeatsOlderCopies(boolean onlySnapshotsAndLogs) {
+    void anOriginalWithFurtherWritesDoesNotElectACopy(boolean onlySnapshotsAndLogs) {
         ForkedEnsemble ensemble = copied(onlySnapshotsAndLogs);
         ensemble.runAlone(1, 2);
 
-        ensemble.assertServe(Set.of(1, 2), 1, 2);
-        ensemble.assertServe(Set.of(1, 2), 3);
-        assertThat(List.of(1, 2, 3)).noneMatch(ensemble::reportsLostWrites);
+        ensemble.assertWait(1, 2);
+        ensemble.empty(3);
+        ensemble.start(3);
+        ensemble.rejoin(2);
+        ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
     }
 
     @Test
-    void anOriginalThatBeganUnderAnEarlierReleaseBeatsCopiesOfItsLogs() {
-        ForkedEnsemble ensemble = copied(true);
-        ensemble.site.files(1).delete(DataDirectory.FORK::equals);
-        ensemble.runAlone(1, 2);
+    void equalCopiesElectEachOther() {
+        ForkedEnsemble ensemble = copied(false);
 
-        ensemble.assertServe(Set.of(1, 2), 1, 2);
-        ensemble.assertServe(Set.of(1, 2), 3);
+        ensemble.assertServe(Set.of(1), 2, 3);
+        ensemble.assertServe(Set.of(1), 1);
+        assertThat(List.of(1, 2, 3)).allMatch(server -> ensemble.keptOn(server).isEmpty());
     }
 
     /// Leaves the files of a standalone ZooKeeper, with the same znodes.
@@ -67,7 +68,7 @@ final class CopiedForkScenarioTest {
     }
 
     @Test
-    void copiesOfAStandaloneZooKeeperWaitForAServerThatMayBeTheirOriginal() {
+    void onlyEqualCopiesOfAStandaloneZooKeeperElectEachOther() {
         ForkedEnsemble ensemble = new ForkedEnsemble(false);
         for (int server : List.of(2, 1)) {
             ensemble.runAlone(server, server);
@@ -76,11 +77,11 @@ final class CopiedForkScenarioTest {
         ensemble.fill(ensemble.site.copy(2), 3);
 
         ensemble.assertWait(1, 2);
-        ensemble.assertWait(1, 2, 3);
+        ensemble.assertServe(Set.of(2), 2, 3);
 
-        assertThat(ensemble.site.adviceOf(1)).isEqualTo(new Advice.Recover(List.of(1, 2, 3)));
-        ensemble.recover(1, true);
-        ensemble.assertServe(Set.of(1), 1, 2, 3);
+        ensemble.rejoin(1);
+        ensemble.assertServe(Set.of(2), 1);
+        assertThat(ensemble.keptOn(1)).containsExactly(1);
     }
 
     @ParameterizedTest
@@ -98,7 +99,7 @@ final class CopiedForkScenarioTest {
         moveToEpochZero(ensemble, 3, 100);
         ensemble.site.install(3, Software.ZOOKEEPER);
 
-        ensemble.assertServe(Set.of(1, 2), 2, 3);
+        ensemble.assertServe(Set.of(1, 2), isCopy ? new int[] {2, 3} : new int[] {1, 2, 3});
     }
 
     @Test
@@ -141,53 +142,12 @@ final class CopiedForkScenarioTest {
         }
         ensemble.site.configure(2, one.withVoter(2));
 
+        if (isCopy) {
+            ensemble.rejoin(2);
+        }
         ensemble.assertServe(Set.of(1), 2);
 
         assertThat(ensemble.site.reconfigure(1, one.withVoter(2))).isTrue();
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void anOnlyVoterJoinsItsFormerObserverIfThatHasAllItsWrites(boolean hasAll) {
-        ForkedEnsemble ensemble = observedOnlyVoter();
-        ensemble.stop(2);
-        if (!hasAll) {
-            ensemble.write(1, 2);
-        }
-        ensemble.stop(1);
-        ensemble.runAlone(2, 3);
-        List.of(1, 2).forEach(server -> ensemble.site.configure(server, new Members(List.of(2), List.of(1))));
-        ensemble.serve(2);
-
-        if (hasAll) {
-            ensemble.assertServe(Set.of(1, 3), 1);
-        } else {
-            ensemble.assertWait(1);
-        }
-        assertThat(ensemble.reportsLostWrites(1)).isFalse();
-    }
-
-    @Test
-    void theOriginalBeatsCopiesThatWereStartedMoreOften() {
-        ForkedEnsemble ensemble = copied(false);
-        ensemble.runAlone(1, 2);
-        List.of(2, 2, 3, 3).forEach(ensemble::runAlone);
-
-        ensemble.assertServe(Set.of(1, 2), 1, 2);
-        ensemble.assertServe(Set.of(1, 2), 3);
-        assertThat(List.of(1, 2, 3)).noneMatch(ensemble::reportsLostWrites);
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void theOriginalJoinsCopiesThatHaveAllItsWrites(boolean onlySnapshotsAndLogs) {
-        ForkedEnsemble ensemble = copied(onlySnapshotsAndLogs);
-        ensemble.runAlone(1);
-        ensemble.serve(2, 3);
-        ensemble.write(2, 2);
-
-        ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
-        assertThat(ensemble.reportsLostWrites(1)).isFalse();
     }
 
     @Test
@@ -266,6 +226,7 @@ final class CopiedForkScenarioTest {
         ForkedEnsemble ensemble = observedOnlyVoter();
         ensemble.runAlone(2);
 
+        ensemble.rejoin(2);
         ensemble.assertServe(Set.of(1), 1, 2);
         assertThat(ensemble.epoch(1)).isEqualTo(1);
         assertThat(ensemble.reportsLostWrites(2)).isFalse();
@@ -275,12 +236,14 @@ final class CopiedForkScenarioTest {
     }
 
     @Test
-    void theObserverReportsWhatItsOnlyVoterHasLost() {
+    void theObserverKeepsWhatItsOnlyVoterHasLost() {
         ForkedEnsemble ensemble = observedOnlyVoter();
         ensemble.empty(1);
 
-        ensemble.assertServe(Set.of(), 1, 2);
-        assertThat(ensemble.reportsLostWrites(2)).isTrue();
+        ensemble.assertServe(Set.of(), 1);
+        ensemble.rejoin(2);
+        ensemble.assertServe(Set.of(), 2);
+        assertThat(ensemble.keptOn(2)).containsExactly(1);
     }
 
     @ParameterizedTest
@@ -300,18 +263,6 @@ final class CopiedForkScenarioTest {
         }
 
         ensemble.assertServe(Set.of(1), 1, 2, 3);
-    }
-
-    @Test
-    void copiesWaitForAnOriginalThatNoLongerHasTheRecordOfTheirEpoch() {
-        ForkedEnsemble ensemble = copied(false);
-        List.of(2, 3, 4).forEach(write -> ensemble.runAlone(1, write));
-
-        ensemble.assertWait(1, 2);
-        ensemble.assertWait(1, 2, 3);
-
-        ensemble.recover(1, true);
-        ensemble.assertServe(Set.of(1, 2, 3, 4), 1, 2, 3);
     }
 
     @ParameterizedTest

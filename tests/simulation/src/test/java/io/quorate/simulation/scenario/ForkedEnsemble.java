@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
-/// Three simulated voters and their operator, for scenarios with forks. All servers are stopped at first.
+/// Three simulated voters and their operator, for scenarios in which histories meet. All servers are stopped at first.
 final class ForkedEnsemble {
     static final Members THREE = new Members(List.of(1, 2, 3), List.of());
 
@@ -118,6 +118,13 @@ final class ForkedEnsemble {
         start(servers);
         site.scenario().passMillis(PATIENCE_MILLIS);
         assertThat(IntStream.of(servers).filter(site::serves)).as(site::log).isEmpty();
+    }
+
+    /// Starts these servers, which must wait and name `quorate rejoin`, and runs that command.
+    void rejoin(int... servers) {
+        assertWait(servers);
+        IntStream.of(servers)
+                .forEach(server -> assertThat(site.rejoin(server)).as(site::log).isTrue());
     }
 
     private void await(BooleanSupplier condition) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The power fails in each disk operation with which a server adopts or leaves a fork. The same quorum must finish.
+/// The power fails in each disk operation with which a server begins or takes a new history. The same quorum must finish.
 final class InterruptedForkScenarioTest {
 
     /// The long check tries every operation.
@@ -37,55 +37,32 @@ final class InterruptedForkScenarioTest {
         }
     }
 
-    @Test
-    void aRestoreIsDiscarded() {
-        interrupt(
-                1,
-                ensemble -> {
-                    ensemble.fill(ensemble.site.backUp(3), 1);
-                    ensemble.write(3, 2);
-                },
-                Set.of(1, 2),
-                1,
-                2,
-                3);
-    }
-
     /// ZooKeeper does not raise its epoch for a learner that comes late, and a Quorate leader would step down.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aDiscardedRestoreCausesNoElection(boolean amongZooKeepers) {
+    void aServerThatRejoinsCausesNoElection(boolean amongZooKeepers) {
         boolean isReached = true;
         for (int operation = 1; isReached; operation += STRIDE) {
             ForkedEnsemble ensemble = new ForkedEnsemble(false);
             (amongZooKeepers ? ensemble.begunByZooKeeper() : ensemble.begun()).fill(ensemble.site.backUp(3), 1);
             ensemble.site.install(1, Software.QUORATE);
             long epoch = ensemble.epoch(3);
+            ensemble.site.scenario().drop(1, Match.receives(PeerMessage.LeaderInfo.class));
+            ensemble.rejoin(1);
+            ensemble.site.scenario().passMillis(500);
+            ensemble.stop(1);
+            ensemble.site.scenario().clearRules();
             isReached = ensemble.site.startAndCutPowerIn(1, operation);
 
             ensemble.assertServe(Set.of(1), 1, 2, 3);
 
             assertThat(ensemble.epoch(3)).as("after operation %d", operation).isEqualTo(epoch);
+            assertThat(ensemble.keptOn(1)).contains(1);
         }
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void aForkElectsAnotherServer(int victim) {
-        interrupt(
-                victim,
-                ensemble -> {
-                    ensemble.runAlone(1);
-                    ensemble.write(3, 2);
-                    ensemble.stop(2, 3);
-                },
-                Set.of(1, 2),
-                1,
-                2);
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
+    @ValueSource(ints = {1, 2, 3})
     void oneServerGrows(int victim) {
         interrupt(
                 victim,
@@ -95,43 +72,8 @@ final class InterruptedForkScenarioTest {
                 },
                 Set.of(2),
                 1,
-                2);
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void aShrunkEnsembleGrows(int victim) {
-        interrupt(
-                victim,
-                ensemble -> {
-                    ensemble.stop(2, 3);
-                    ensemble.runAlone(1, 2);
-                },
-                Set.of(1, 2),
-                1,
-                2);
-    }
-
-    @Test
-    void aForkThatFailsAsLeaderDoesNotGiveUpItsWrites() {
-        boolean isReached = true;
-        int waits = 0;
-        for (int operation = 1; isReached; operation += STRIDE) {
-            ForkedEnsemble ensemble = new ForkedEnsemble(operation % 2 == 0).begun();
-            ensemble.stop(2, 3);
-            ensemble.runAlone(1, 2);
-            ensemble.start(2);
-            isReached = ensemble.site.startAndCutPowerIn(1, operation);
-            ensemble.serve(2, 3);
-            if (!Set.of(1, 2).equals(ensemble.site.read(2))) {
-                waits++;
-                ensemble.assertWait(1);
-                assertThat(ensemble.site.adviceOf(1)).isEqualTo(new Advice.Rejoin(List.of(1)));
-                ensemble.empty(2, 3);
-            }
-            ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
-        }
-        assertThat(waits).isPositive();
+                2,
+                3);
     }
 
     @ParameterizedTest
@@ -159,39 +101,5 @@ final class InterruptedForkScenarioTest {
                 Set.of(1),
                 1,
                 2);
-    }
-
-    /// I-EPOCH-PROMISE: the records of a snapshot's epochs come after it. Without them, the learner cannot show that
-    /// it has the writes of its idle leader. That is a reason for another snapshot, but not for lower epochs.
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aLearnerThatHasOnlyTheSnapshotOfAnOnlyVoterKeepsItsEpochs(boolean losesPower) {
-        Scenario scenario = Scenario.of(1, settings -> {
-                    settings.membership = new Membership(true, 1, 0, false, 0);
-                    settings.guards = new GuardSettings(true, 0);
-                })
-                .start(1);
-        ScriptedClient writer = scenario.client(1);
-        writer.create("/before");
-        writer.closeSession();
-        scenario.restart(1);
-        scenario.client(1).closeSession();
-        scenario.dropFirst(2, Match.receives(PeerMessage.NewLeader.class));
-        Match.Latch installed = scenario.watch(2, Match.handles(Event.SnapshotInstalled.class));
-        scenario.launch(2);
-        scenario.until("server 2 has the snapshot", installed::hasMatched);
-        Match.Latch takesAnother = scenario.watch(2, Match.receives(PeerMessage.Snap.class));
-
-        if (losesPower) {
-            scenario.restart(2);
-        } else {
-            scenario.isolate(2);
-            scenario.awaitLooking(2);
-            scenario.heal();
-            scenario.awaitServing(2);
-        }
-
-        assertThat(takesAnother.hasMatched()).isTrue();
-        scenario.assertConvergesWith("/before");
     }
 }

@@ -112,6 +112,9 @@ final class KeptConfigurationScenarioTest {
         site.scenario().pass(5);
         site.scenario().clearRules();
 
+        if (isRestored) {
+            ensemble.rejoin(1);
+        }
         ensemble.assertServe(Set.of(1, 2), 1, 3, 4);
     }
 

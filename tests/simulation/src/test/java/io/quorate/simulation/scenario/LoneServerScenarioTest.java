@@ -26,6 +26,7 @@ final class LoneServerScenarioTest {
         ensemble.runAlone(1, 1);
 
         ensemble.assertServe(Set.of(1), 1, 2);
+        ensemble.serve(3);
         ensemble.stop(1);
         ensemble.assertServe(Set.of(1), 2, 3);
     }
@@ -40,20 +41,17 @@ final class LoneServerScenarioTest {
         ensemble.assertServe(Set.of(1), 1, 2, 3);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 11})
-    void serversThatWereFirstAndHaveWritesStopOnlyWhileTheyAreYoung(int minutes) {
+    @Test
+    void serversThatWereFirstAndHaveWritesGoOn() {
         ForkedEnsemble ensemble = new ForkedEnsemble(false);
         ensemble.runAlone(1, 1);
         ensemble.serve(2, 3);
         ensemble.write(2, 2);
-        List.of(1, 2, 3).forEach(server -> ensemble.site.scenario().faults().jumpClock(server, minutes * 60_000L));
 
         ensemble.assertWait(1);
 
-        assertThat(ensemble.site.serves(2)).isEqualTo(minutes > 10);
-        assertThat(ensemble.site.adviceOf(1))
-                .isEqualTo(minutes > 10 ? new Advice.Rejoin(List.of(1)) : new Advice.Recover(List.of(1, 2, 3)));
+        ensemble.assertServe(Set.of(2), 2, 3);
+        assertThat(ensemble.site.adviceOf(1)).isEqualTo(new Advice.Rejoin(List.of(1)));
     }
 
     @ParameterizedTest
@@ -63,34 +61,26 @@ final class LoneServerScenarioTest {
         ensemble.stop(1, 2);
         ensemble.runAlone(3, 2);
 
-        ensemble.assertServe(Set.of(1, 2), 3, 1);
-        ensemble.assertServe(Set.of(1, 2), 2);
-        assertThat(List.of(1, 2, 3)).allMatch(server -> ensemble.keptOn(server).isEmpty());
+        ensemble.assertWait(3, 1);
+        ensemble.assertServe(Set.of(1), 1, 2);
+        ensemble.assertWait(3);
+        ensemble.empty(1, 2);
+        ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aMemberWithoutWritesJoinsWithoutAnElection(boolean reconfigurable) {
+    void aMemberRejoinsWithoutAnElection(boolean reconfigurable) {
         ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
         ensemble.runAlone(1);
         ensemble.write(3, 2);
 
+        ensemble.rejoin(1);
         ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
 
         assertThat(ensemble.epoch(3)).isEqualTo(1);
         assertThat(ensemble.keptOn(1)).containsExactly(1);
         assertThat(ensemble.reportsLostWrites(1)).isFalse();
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aMemberWithoutWritesVotesAsItsBaseCould(boolean reconfigurable) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
-        ensemble.runAlone(1);
-        ensemble.write(3, 2);
-        ensemble.stop(3);
-
-        ensemble.assertServe(Set.of(1, 2), 1, 2);
     }
 
     @Test
@@ -244,6 +234,7 @@ final class LoneServerScenarioTest {
         ensemble.write(3, 2);
         ensemble.site.configure(1, two.withObserver(1));
 
+        ensemble.rejoin(1);
         ensemble.assertServe(Set.of(2), 1);
 
         assertThat(ensemble.site.reconfigure(3, ForkedEnsemble.THREE)).isTrue();
@@ -251,26 +242,11 @@ final class LoneServerScenarioTest {
     }
 
     @Test
-    void aStandaloneDirectoryOfAnEarlierReleaseIsAForkWithAnEmptyBase() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
-        ensemble.runAlone(1);
-        ensemble.site.files(1).delete(DataDirectory.FORK::equals);
-        ensemble.write(3, 2);
-
-        ensemble.assertWait(1);
-        ensemble.stop(1);
-        ensemble.assertWait(1);
-
-        ensemble.assertServe(Set.of(1, 2), 2, 3);
-    }
-
-    @Test
-    void aForkThatOtherSoftwareHasEndedDoesNotComeBack() {
+    void aHistoryThatZooKeeperHasContinuedIsNoLongerNew() {
         ForkedEnsemble ensemble = new ForkedEnsemble(false);
         ensemble.runAlone(1, 1);
         ensemble.site.install(1, Software.ZOOKEEPER);
-        ensemble.assertServe(Set.of(1), 1, 2);
-        ensemble.serve(3);
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
         ensemble.stop(1);
         ensemble.assertServe(Set.of(1), 2, 3);
         ensemble.write(2, 2);
@@ -280,15 +256,12 @@ final class LoneServerScenarioTest {
         ensemble.assertServe(Set.of(1, 2), 1);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {-1, 1})
-    void emptiedServersYieldToDataWithoutAnIdWhateverTheirClocksSay(int days) {
+    @Test
+    void emptiedServersYieldToDataWithoutAnId() {
         ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
         ensemble.stop(1);
         ensemble.site.removeQuoratesFiles(1);
         ensemble.empty(2, 3);
-        List.of(2, 3)
-                .forEach(server -> ensemble.site.scenario().faults().jumpClock(server, TimeUnit.DAYS.toMillis(days)));
         ensemble.serve(2, 3);
 
         ensemble.assertServe(Set.of(1), 1, 2, 3);
@@ -300,31 +273,13 @@ final class LoneServerScenarioTest {
         ensemble.stop(1);
         ensemble.site.removeQuoratesFiles(1);
         ensemble.empty(2, 3);
-        List.of(2, 3)
-                .forEach(server -> ensemble.site.scenario().faults().jumpClock(server, -TimeUnit.DAYS.toMillis(1)));
         ensemble.serve(2, 3);
         ensemble.write(3, 2);
 
+        ensemble.rejoin(1);
         ensemble.assertServe(Set.of(2), 1, 2, 3);
 
         assertThat(ensemble.keptOn(1)).containsExactly(1);
-    }
-
-    @Test
-    void writesThatOtherSoftwareHasAddedToAForkAreItsOwn() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
-        ensemble.stop(2, 3);
-        ensemble.site.configure(1, Members.STANDALONE);
-        ensemble.stop(1);
-        ensemble.serve(1);
-        Map<Path, byte[]> unwritten = ensemble.site.files(1).contents();
-        unwritten.keySet().removeIf(file -> !file.endsWith(DataDirectory.FORK));
-        ensemble.write(1, 2);
-        ensemble.stop(1);
-        ensemble.site.configure(1, ForkedEnsemble.THREE);
-        unwritten.forEach(ensemble.site.scenario().machine(1).disk()::put);
-
-        ensemble.assertServe(Set.of(1, 2), 1, 2);
     }
 
     @Test
@@ -383,7 +338,7 @@ final class LoneServerScenarioTest {
     }
 
     @Test
-    void aDamagedForkReportsItsWrites() {
+    void aDamagedServerThatRanAloneReportsItsWrites() {
         ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
         ensemble.runAlone(1, 2);
         Map<Path, byte[]> files = ensemble.site.files(1).contents();
@@ -397,14 +352,14 @@ final class LoneServerScenarioTest {
     }
 
     @Test
-    void aForkDoesNotWinWhileItsRivalIsStoppedForTheAdvisedRecovery() {
+    void twoStandaloneServersWaitUntilOneGivesUp() {
         ForkedEnsemble ensemble = new ForkedEnsemble(false);
         ensemble.runAlone(1, 1);
         ensemble.runAlone(2, 2);
         ensemble.assertWait(1, 2);
         ensemble.assertWait(3);
 
-        ensemble.recover(1, true);
+        ensemble.rejoin(2);
 
         ensemble.assertServe(Set.of(1), 1, 2, 3);
     }

@@ -1,5 +1,6 @@
 package io.quorate.simulation.scenario;
 
+import io.quorate.simulation.operator.Site.Advice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.peer.PeerMessage;
@@ -96,9 +97,12 @@ final class OnlyVoterScenarioTest {
         ensemble.empty(3);
         ensemble.site.configure(3, ForkedEnsemble.THREE);
 
-        ensemble.serve(2, 3);
+        ensemble.assertWait(2, 3);
 
         assertThat(ensemble.site.scenario().status(3).config().voters()).isEqualTo(3);
+        ensemble.stop(2);
+        ensemble.site.configure(2, ForkedEnsemble.THREE);
+        ensemble.start(1, 2);
         ensemble.assertServe(Set.of(1), 1, 2, 3);
     }
 
@@ -119,6 +123,7 @@ final class OnlyVoterScenarioTest {
 
         assertThat(scenario.status(1).config().voters()).isEqualTo(3);
         ensemble.site.configure(3, ForkedEnsemble.THREE);
+        ensemble.rejoin(3);
         ensemble.assertServe(Set.of(1), 1, 2, 3);
     }
 
@@ -144,6 +149,7 @@ final class OnlyVoterScenarioTest {
         ensemble.site.setCutOff(1, false);
         ensemble.write(3, 2);
 
+        ensemble.rejoin(1);
         ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
     }
 
@@ -158,6 +164,7 @@ final class OnlyVoterScenarioTest {
         ensemble.serve(3);
         ensemble.write(3, 2);
 
+        ensemble.rejoin(4);
         ensemble.assertServe(Set.of(2), 3, 4);
 
         assertThat(ensemble.keptOn(4)).contains(1);
@@ -179,6 +186,7 @@ final class OnlyVoterScenarioTest {
         Members two = new Members(List.of(2, 3), List.of());
         ensemble.site.configure(2, two);
 
+        ensemble.rejoin(2);
         ensemble.assertServe(Set.of(1, 2), 2);
 
         assertThat(ensemble.site.reconfigure(3, two)).isTrue();
@@ -192,16 +200,15 @@ final class OnlyVoterScenarioTest {
         ensemble.assertWait(1);
         ensemble.assertWait(1, 2);
 
-        assertThat(ensemble.site.log()).contains("1  ImpasseChanged[impasse=Impasse[cause=SERVES_ALONE");
+        assertThat(ensemble.site.adviceOf(1)).isEqualTo(new Advice.Rejoin(List.of(1)));
         if (keepsSurvivor) {
             for (int server : List.of(1, 2)) {
-                ensemble.empty(server);
+                ensemble.rejoin(server);
                 ensemble.assertServe(Set.of(1, 2), server);
             }
             assertThat(ensemble.site.reconfigure(3, ForkedEnsemble.THREE)).isTrue();
         } else {
-            ensemble.site.scenario().faults().freeze(3, 600_000);
-            ensemble.site.scenario().pass(5);
+            ensemble.stop(3);
             ensemble.assertServe(Set.of(1), 1, 2);
         }
     }

@@ -46,9 +46,8 @@ final class RecoveredForkScenarioTest {
                 .allMatch(lost -> ensemble.keptOn(lost).contains(2) && ensemble.reportsLostWrites(lost));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aCopyOfAFinishedRecoveryOverrulesNoServer(boolean othersServe) {
+    @Test
+    void aCopyOfAFinishedRecoveryOverrulesNoQuorumThatServes() {
         ForkedEnsemble ensemble = withLostMajority(false);
         ensemble.recover(1, false);
         ensemble.serve(1);
@@ -67,10 +66,8 @@ final class RecoveredForkScenarioTest {
         }
         ensemble.site.configure(1, ForkedEnsemble.THREE);
         ensemble.site.setCutOff(1, false);
-        if (!othersServe) {
-            ensemble.stop(2, 3);
-        }
 
+        ensemble.rejoin(1);
         ensemble.assertServe(Set.of(1, 3), 1, 2, 3);
     }
 
@@ -97,6 +94,8 @@ final class RecoveredForkScenarioTest {
         ensemble.stop(2, 3);
 
         ensemble.assertWait(1, 2);
+        ensemble.start(3);
+        ensemble.rejoin(1);
         ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
     }
 
@@ -171,6 +170,8 @@ final class RecoveredForkScenarioTest {
         ensemble.recover(1, true);
 
         ensemble.assertWait(1, 2);
+        ensemble.start(3);
+        ensemble.rejoin(1);
         ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
     }
 
@@ -189,12 +190,14 @@ final class RecoveredForkScenarioTest {
             ensemble.site.configure(1, ForkedEnsemble.THREE);
         }
 
+        ensemble.start(1);
+        ensemble.rejoin(3);
         ensemble.assertServe(Set.of(1, 3), 1, 2, 3);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aLostServerReportsItsWritesAlsoAsAFork(boolean isRecovered) {
+    void aLostServerThatWentOnAloneElectsOnlyARecoveryThatHasSeenIt(boolean isRecovered) {
         ForkedEnsemble ensemble = withLostMajority(false);
         if (isRecovered) {
             ensemble.recover(2, true);
@@ -203,6 +206,8 @@ final class RecoveredForkScenarioTest {
         }
         ensemble.recover(1, true);
 
+        ensemble.assertWait(1, 2);
+        ensemble.recover(1, true);
         ensemble.assertServe(Set.of(1), 1, 2);
         assertThat(ensemble.reportsLostWrites(2)).isTrue();
     }
@@ -219,12 +224,13 @@ final class RecoveredForkScenarioTest {
         ensemble.serve(1, 2, 3);
         ensemble.write(1, 3);
 
+        ensemble.rejoin(4);
         ensemble.assertServe(Set.of(1, 3), 1, 2, 3, 4);
         assertThat(ensemble.keptOn(4)).contains(2);
     }
 
     @Test
-    void aRecoveredObserverReportsThatEmptyVotersHaveDisplacedItsData() {
+    void aRecoveredObserverWaitsBesideEmptyVoters() {
         Members members = ForkedEnsemble.THREE.withObserver(4);
         ForkedEnsemble ensemble = new ForkedEnsemble(false, members).begun();
         ensemble.empty(1, 2, 3);
@@ -232,28 +238,9 @@ final class RecoveredForkScenarioTest {
         ensemble.site.configure(4, members);
         ensemble.serve(1, 2, 3);
 
+        ensemble.rejoin(4);
         ensemble.assertServe(Set.of(), 4);
-        assertThat(ensemble.reportsLostWrites(4)).isTrue();
-    }
-
-    @Test
-    void votersNameTheServersThatARecoveredObserverKeepsFromThem() {
-        Members members = ForkedEnsemble.THREE.withObserver(4);
-        ForkedEnsemble ensemble = new ForkedEnsemble(true, members).begun();
-        ensemble.empty(2, 3);
-        ensemble.site.configure(3, members);
-        ensemble.stop(1);
-        ensemble.recover(4, false);
-        ensemble.serve(3, 4);
-        ensemble.write(4, 2);
-        ensemble.runAlone(2);
-
-        ensemble.assertWait(1, 2);
-        assertThat(ensemble.site.adviceOf(1)).as(ensemble.site::log).isEqualTo(new Advice.Rejoin(List.of(3, 4)));
-
-        ensemble.empty(3, 4);
-        List.of(3, 4).forEach(server -> ensemble.site.configure(server, members));
-        ensemble.assertServe(Set.of(1), 1, 2, 3, 4);
+        assertThat(ensemble.keptOn(4)).contains(1);
     }
 
     @ParameterizedTest
@@ -268,6 +255,7 @@ final class RecoveredForkScenarioTest {
         ensemble.serve(1, 2, 3);
         ensemble.write(1, 2);
 
+        ensemble.rejoin(4);
         ensemble.assertServe(Set.of(2), 1, 2, 3, 4);
 
         assertThat(ensemble.keptOn(4)).contains(1);
@@ -285,7 +273,7 @@ final class RecoveredForkScenarioTest {
 
         ensemble.write(1, 3);
 
-        assertThat(ensemble.site.adviceOf(3)).isEqualTo(new Advice.Rejoin(List.of(1)));
+        assertThat(ensemble.site.log()).contains("3  ImpasseChanged[impasse=Impasse[cause=SERVES_ALONE, servers=[1]");
     }
 
     @Test
@@ -301,9 +289,7 @@ final class RecoveredForkScenarioTest {
 
         ensemble.assertWait(1, 2);
 
-        assertThat(ensemble.site.log())
-                .contains("servers=[3], survivor=1, last=0x100000003")
-                .doesNotContain("survivor=2");
+        assertThat(ensemble.site.log()).contains("servers=[3], survivor=1").doesNotContain("survivor=2");
         ensemble.recover(1, true);
         ensemble.assertServe(Set.of(1, 3), 1, 2);
     }
@@ -392,11 +378,11 @@ final class RecoveredForkScenarioTest {
             ensemble.assertServe(Set.of(1, 3), majority);
         }
         ensemble.empty(1);
-        ensemble.start(1);
-        // While one of five voters is down, an admission can take twice initLimit.
-        assertThat(ensemble.site.holdsWithin(60_000, () -> ensemble.site.serves(1)))
-                .isTrue();
+        ensemble.serve(1);
 
+        if (reconfigurable) {
+            ensemble.rejoin(4);
+        }
         ensemble.assertServe(Set.of(1, 3), 4);
 
         ensemble.stop(1, 2, 3, 4);
@@ -421,6 +407,7 @@ final class RecoveredForkScenarioTest {
         ensemble.recover(1, true);
         ensemble.serve(2, 3);
 
+        ensemble.rejoin(1);
         ensemble.assertServe(Set.of(1), 1);
     }
 }

@@ -22,7 +22,9 @@ final class RestoredForkScenarioTest {
         ensemble.fill(ensemble.backUpAndWrite(), 1, 2);
 
         ensemble.assertWait(1);
-        ensemble.assertServe(Set.of(1), 1, 2, 3);
+        ensemble.assertServe(Set.of(1), 1, 2);
+        ensemble.rejoin(3);
+        ensemble.assertServe(Set.of(1), 3);
 
         assertThat(ensemble.keptOn(3)).contains(2);
     }
@@ -35,34 +37,39 @@ final class RestoredForkScenarioTest {
 
         ensemble.assertServe(Set.of(1), 1, 2);
         ensemble.assertServe(Set.of(1), 3);
-
-        assertThat(ensemble.site.log()).doesNotContain("is discarded");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aRestoreServerByServerIsDiscarded(boolean reconfigurable) {
+    void aRestoredMinorityWaits(boolean reconfigurable) {
         ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
         IntConsumer backup = ensemble.backUpAndWrite();
 
         for (int server : List.of(1, 2, 3)) {
             ensemble.fill(backup, server);
+            ensemble.rejoin(server);
             ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
-            assertThat(ensemble.site.log())
-                    .contains(server + "  Warning[message=The restore of this server is discarded");
         }
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void anIntactServerBeatsARestoredAndAnEmptyOne(boolean reconfigurable) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
+    void aRestoredAnEmptyAndAnIntactServerOfferBothChoices(boolean keepsRestore) {
+        ForkedEnsemble ensemble = new ForkedEnsemble(keepsRestore).begun();
         ensemble.fill(ensemble.backUpAndWrite(), 1);
         ensemble.empty(2);
         ensemble.stop(3);
 
         ensemble.assertWait(1, 2);
-        ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
+        ensemble.assertWait(3);
+
+        assertThat(List.of(1, 2, 3))
+                .map(ensemble.site::adviceOf)
+                .containsOnly(new Advice.KeepOneSide(List.of(List.of(1), List.of(3))));
+        assertThat(ensemble.site.rejoin(2)).isFalse();
+        ensemble.rejoin(keepsRestore ? 3 : 1);
+        ensemble.assertServe(keepsRestore ? Set.of(1) : Set.of(1, 2), 1, 2, 3);
+        assertThat(ensemble.site.rejoin(1)).isFalse();
     }
 
     @ParameterizedTest
@@ -75,7 +82,7 @@ final class RestoredForkScenarioTest {
 
         ensemble.assertWait(1, 2, 3);
 
-        assertThat(ensemble.site.adviceOf(3)).isEqualTo(new Advice.Recover(List.of(1, 2)));
+        assertThat(ensemble.site.adviceOf(3)).isEqualTo(new Advice.KeepOneSide(List.of(List.of(1), List.of(2))));
         ensemble.recover(1, true);
         ensemble.assertServe(Set.of(1), 1, 2, 3);
     }
@@ -89,18 +96,6 @@ final class RestoredForkScenarioTest {
         ensemble.serve(2, 3);
 
         ensemble.assertServe(Set.of(1), 1, 2, 3);
-    }
-
-    @Test
-    void aRestoreOfAnEarlierReleaseWinsAndTheOthersKeepTheirFiles() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
-        ensemble.fill(ensemble.backUpAndWrite(), 1);
-        ensemble.site.files(1).delete(DataDirectory.FORK::equals);
-        ensemble.stop(2);
-
-        ensemble.assertServe(Set.of(1), 1, 3);
-
-        assertThat(ensemble.keptOn(3)).contains(2);
     }
 
     @Test

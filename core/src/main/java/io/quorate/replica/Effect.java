@@ -240,6 +240,9 @@ public sealed interface Effect {
     /// delay the log.
     record Progressed(Progress progress) implements Report {}
 
+    /// A normal event that an operator may look for in the log.
+    record Notice(String message) implements Report {}
+
     /// A problem that needs an operator's attention.
     record Warning(String message) implements Report {}
 }

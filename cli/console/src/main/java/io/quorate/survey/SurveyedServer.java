@@ -81,7 +81,7 @@ public record SurveyedServer(
             case STANDALONE -> "is standalone";
             case READ_ONLY, LOOKING ->
                 ReportedConditions.reports(replies, ConditionKind.REJOINING)
-                        ? "is rejoining, or waits for a voter that is; with a voter down, that can take twice initLimit"
+                        ? "is rejoining, or waits for a voter that is"
                         : "has no leader";
             case LEADER, FOLLOWER, OBSERVER -> "completes no sync" + timeout;
             case NOT_WHITELISTED, UNRECOGNIZED -> "serves no clients";

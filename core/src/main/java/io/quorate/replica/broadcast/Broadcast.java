@@ -139,6 +139,11 @@ public final class Broadcast implements Upstream {
                                 && software.mayBeMixed(membership.configurations())));
     }
 
+    /// Proposes a txn that changes nothing, unless this leader has stopped proposing.
+    public void proposeNoOp() {
+        proposer.appendNoOp();
+    }
+
     /// A learner has named itself, or has left.
     public void onLearnersChanged() {
         proposer.onLearnersChanged();

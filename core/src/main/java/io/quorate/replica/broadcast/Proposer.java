@@ -120,8 +120,13 @@ final class Proposer {
         orphanedOwners.forEach(this::closeSession);
         if (history.endsBeforeRestoredZnodes()) {
             // Until some txn is logged, a snapshot would look like a fuzzy one, which a backup refuses.
-            append(SessionId.NONE, 0, new Txn.Failed(ErrorCode.SESSION_EXPIRED));
+            appendNoOp();
         }
+    }
+
+    /// An error txn changes nothing, and every release of ZooKeeper reads it. No client waits for this one.
+    void appendNoOp() {
+        append(SessionId.NONE, 0, new Txn.Failed(ErrorCode.SESSION_EXPIRED));
     }
 
     /// A recovery or a restore without any znodes begins in a later epoch.

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The links of a leader or observer master, with at most one for each server. Pings the learners, and disconnects
@@ -142,10 +143,15 @@ public final class ConnectedLearners {
 
     /// Pings the up-to-date learners, as only these answer every ping. Returns the ping's number for each link.
     public Map<LinkId, Long> ping() {
+        return ping(_ -> true);
+    }
+
+    /// Like {@link #ping()}, for the learners that pass `filter`.
+    public Map<LinkId, Long> ping(Predicate<Learner> filter) {
         Map<LinkId, Long> pings = new LinkedHashMap<>();
         PeerMessage.LeaderPing ping = new PeerMessage.LeaderPing(history.lastLogged());
         for (Learner learner : all()) {
-            if (learner.isAtLeast(Learner.Stage.ACTIVE)) {
+            if (learner.isAtLeast(Learner.Stage.ACTIVE) && filter.test(learner)) {
                 learner.send(ping);
                 pings.put(learner.link(), learner.nextPingNumber(clock.nowNanos()));
             }

@@ -81,7 +81,6 @@ public final class Learner {
     private long timedPing;
     private long timedPingNanos;
     private boolean needsSnapshot;
-    private long followedAtNanos = Long.MIN_VALUE;
     private long minRoundTripNanos = Long.MAX_VALUE;
 
     /// The oldest unacknowledged proposal and the newest one sent after it. These two are enough to measure the lag.
@@ -357,7 +356,6 @@ public final class Learner {
     public void onPingReply() {
         firstPingReplyNanos = Math.min(firstPingReplyNanos, lastPacketNanos);
         if (++pingsAnswered == timedPing) {
-            followedAtNanos = timedPingNanos;
             minRoundTripNanos = Math.min(minRoundTripNanos, lastPacketNanos - timedPingNanos);
         }
     }
@@ -365,12 +363,6 @@ public final class Learner {
     /// The shortest on this link, which leaves out load and pauses. Zero at first, as a new process answers slowly.
     public long roundTripNanos() {
         return pingsAnswered < MIN_PINGS ? 0 : minRoundTripNanos;
-    }
-
-    /// When a ping was sent that the learner has answered, so it still followed afterwards.
-    /// `Long.MIN_VALUE` before the first reply.
-    public long followedAtNanos() {
-        return followedAtNanos;
     }
 
     public long pingsAnswered() {

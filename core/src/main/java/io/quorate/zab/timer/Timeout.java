@@ -8,7 +8,7 @@ package io.quorate.zab.timer;
 ///   It has no limit from `initLimit` on, or with `leaderTimeoutMillis=0`. After a handover it is the handover time.
 ///
 /// Deadlines for each session, client or learner are kept with those: see `SessionTracker`, `Confirmations`, `Hold`,
-/// `ConnectedLearners`, `Admissions` and `UnfinishedSnapshots`. Elapsed times that only enter a decision are no
+/// `ConnectedLearners` and `UnfinishedSnapshots`. Elapsed times that only enter a decision are no
 /// timers: see `Silence`, `DiskWatchdog`, `DiskLag`, `Electors`, `Oracle` and `TreeMemory`.
 public enum Timeout {
     // ---- without a leader

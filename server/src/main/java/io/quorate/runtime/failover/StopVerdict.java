@@ -55,10 +55,7 @@ public record StopVerdict(Answer answer, String reason) {
         if (answer != Answer.NO || rejoining.isEmpty()) {
             return this;
         }
-        return new StopVerdict(
-                answer,
-                reason + " Wait for " + names(rejoining)
-                        + " to finish rejoining. If a voter is down, the leader may first wait for twice initLimit.");
+        return new StopVerdict(answer, reason + " Wait for " + names(rejoining) + " to finish rejoining.");
     }
 
     static List<ServerId> without(ServerId server, Collection<ServerId> servers) {

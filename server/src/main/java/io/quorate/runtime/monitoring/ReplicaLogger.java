@@ -144,6 +144,7 @@ public final class ReplicaLogger {
             case Effect.HoldEnded ended -> onHoldEnded(ended);
             case Effect.RequestCompleted completed -> audit().write(completed);
             case Effect.EphemeralsDeleted deleted -> audit().write(deleted);
+            case Effect.Notice(String message) -> LOG.info("{}", message);
             case Effect.Warning(String message) -> warnings.log("{}", message);
         }
     }

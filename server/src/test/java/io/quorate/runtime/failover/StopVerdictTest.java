@@ -36,7 +36,7 @@ final class StopVerdictTest {
     @Test
     void onlyARefusalNamesTheRejoiningVoters() throws Exception {
         StopVerdict no = StopVerdict.of(config(5, ""), ids("123"), new ServerId(1));
-        assertThat(no.withRejoining(ids("4")).reason()).contains("Wait for server 4 to finish rejoining", "initLimit");
+        assertThat(no.withRejoining(ids("4")).reason()).contains("Wait for server 4 to finish rejoining");
         StopVerdict yes = StopVerdict.of(config(5, ""), ids("1235"), new ServerId(1));
         assertThat(yes.withRejoining(ids("4"))).isEqualTo(yes);
     }

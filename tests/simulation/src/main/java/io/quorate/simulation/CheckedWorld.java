@@ -13,6 +13,7 @@ import io.quorate.simulation.checker.ElectionChecker;
 import io.quorate.simulation.checker.FaultyPeersChecker;
 import io.quorate.simulation.checker.HandOverChecker;
 import io.quorate.simulation.checker.HeldClientsChecker;
+import io.quorate.simulation.checker.LostPromiseChecker;
 import io.quorate.simulation.checker.MemoryChecker;
 import io.quorate.simulation.checker.PerServer;
 import io.quorate.simulation.checker.RecoveredHistoryChecker;
@@ -111,6 +112,7 @@ public final class CheckedWorld {
                     new HandOverChecker(zabChecker, world.counters()),
                     new ElectionChecker(zabChecker),
                     new RejoinChecker(zabChecker, setting, world.counters()),
+                    PerServer.untilItStops(id -> new LostPromiseChecker(id, zabChecker, world.counters())),
                     PerServer.untilItStops(id -> new SilenceChecker(id, zabChecker, setting, world.counters())),
                     zabChecker);
         }

@@ -40,7 +40,7 @@ final class LearnerHandshakes {
         learners = leadership.learners;
         discovery = leadership.discovery;
         proposals = leadership.proposals;
-        admissions = new Admissions(context, proposals);
+        admissions = new Admissions(leadership);
         synchronizer = new LearnerSynchronizer(context, learners, this::sendNewLeader, this::synchronize);
     }
 
@@ -63,7 +63,7 @@ final class LearnerHandshakes {
         }
     }
 
-    /// Goes on with the rejoining voters that have waited long enough, and with those that wait for a commit.
+    /// Goes on with the rejoining voters whose admission is safe now, and with those that wait for a commit.
     void admitConfirmed() {
         admissions.admitConfirmed(admit);
         for (int i = awaitingCommit.size(); i > 0; i--) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The servers of a {@link Site} as their operator knows them, with the checks after each step.
 final class OperatedEnsemble {
-    /// ZooKeeper may repeat its vote only after a minute, and an admission may take twice `initLimit`.
+    /// ZooKeeper may repeat its vote only after a minute.
     static final int PATIENCE_MILLIS = 120_000;
 
     /// Long enough for servers to start and to exchange their reports.

@@ -174,6 +174,14 @@ public final class FaultInjector {
         breakLinks(process, machine(other), noticedBy != other, noticedBy != one);
     }
 
+    /// Delivers a notification that the network has held back.
+    public void deliverLate(int server, Event.NotificationReceived notification) {
+        ServerProcess process = target(server, "late notification");
+        if (process != null) {
+            process.post(notification);
+        }
+    }
+
     /// Breaks only the server's link to the leader, so that it can rejoin immediately. Both ends notice.
     public void breakLeaderLink(int server) {
         ServerProcess process = target(server, "broken link");

@@ -392,10 +392,7 @@ final class RecoveredForkScenarioTest {
             ensemble.assertServe(Set.of(1, 3), majority);
         }
         ensemble.empty(1);
-        ensemble.start(1);
-        // While one of five voters is down, an admission can take twice initLimit.
-        assertThat(ensemble.site.holdsWithin(60_000, () -> ensemble.site.serves(1)))
-                .isTrue();
+        ensemble.serve(1);
 
         ensemble.assertServe(Set.of(1, 3), 4);
 

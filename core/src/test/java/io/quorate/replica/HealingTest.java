@@ -174,7 +174,7 @@ final class HealingTest {
     }
 
     @Test
-    void aLostPromiseIsOutwaitedWhileAVoterIsAbsent() {
+    void aTxnVoidsALostPromiseWhileAVoterIsAbsent() {
         ensemble = LockstepEnsemble.begun(5, HEALING);
         // Server 3 may have helped server 1 to choose an epoch.
         ensemble.kill(1, 3);
@@ -182,7 +182,8 @@ final class HealingTest {
         lose(2, Loss.EMPTY);
         ensemble.start(2);
 
-        assertThat(ensemble.passUntilServing(2)).isBetween(40_000, 41_000);
+        assertThat(ensemble.passUntilServing(2)).isLessThan(1000);
+        assertThat(ensemble.tree(2).zxid()).isEqualTo(Zxid.startOf(1).next());
     }
 
     @Test

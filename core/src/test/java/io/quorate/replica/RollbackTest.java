@@ -120,7 +120,7 @@ final class RollbackTest {
     }
 
     @Test
-    void aLostPromiseIsOutwaitedWhileAVoterIsAbsent() {
+    void aTxnVoidsALostPromiseWhileAVoterIsAbsent() {
         ensemble = LockstepEnsemble.begun(5, HEALING);
         Runnable restore = disk(2).copy();
         write(5, "/seen");
@@ -129,9 +129,11 @@ final class RollbackTest {
         ensemble.startUntilServing(3);
         ensemble.kill(2);
         restore.run();
+        Zxid before = ensemble.tree(5).zxid();
         ensemble.start(2);
 
-        assertThat(ensemble.passUntilServing(2)).isBetween(40_000, 41_000);
+        assertThat(ensemble.passUntilServing(2)).isLessThan(1000);
+        assertThat(ensemble.tree(2).zxid()).isEqualTo(before.next());
     }
 
     // ---- not noticed in time

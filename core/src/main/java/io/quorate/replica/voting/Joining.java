@@ -95,7 +95,7 @@ public final class Joining {
         boolean isForeign = rollbacks.isEnabled() && self.isForeignTo(leader);
         Rejoin reason = right.reason();
         if (reason == Rejoin.DAMAGED) {
-            Zxid last = Zxid.max(self.history().last(), self.history().committed());
+            Zxid last = self.history().last();
             if (isForeign && !leader.lineage().continues(own.lineage(), last)) {
                 outbox.emit(new Effect.KeepLostWrites(last, Zxid.UNKNOWN));
             }

@@ -49,7 +49,7 @@ public final class MemberLists {
             // It would serve an empty tree.
             return false;
         }
-        if (notification.state() == ServerState.LEADING && isLeftOver(from, notification)) {
+        if (notification.state() != ServerState.LOOKING && isLeftOver(from, notification)) {
             forgetVersionAbove(notification.config());
         }
         return membership.adoptNewerConfig(from, notification);
@@ -57,17 +57,19 @@ public final class MemberLists {
 
     /// Whether this server's list is from data that is gone, and may keep it from following that leader. A list with
     /// the start of an epoch as its version is from a file or a recovery, and not from a reconfiguration.
-    private boolean isLeftOver(ServerId leader, ElectionNotification leaders) {
+    private boolean isLeftOver(ServerId from, ElectionNotification notification) {
+        ServerId leader = notification.vote().leader();
+        boolean speaksForQuorum = leader.equals(from) && answers.isQuorum(answers.sideOf(leader));
         Zxid version = new Zxid(membership.config().version());
         if (!own.answer().hasHistory()) {
-            return version.isEpochStart() || answers.isQuorum(answers.sideOf(leader));
+            return version.isEpochStart() || speaksForQuorum;
         }
-        EnsembleConfig theirs = membership.tryParse(leaders.config());
+        EnsembleConfig theirs = membership.tryParse(notification.config());
         boolean changesNothing =
                 theirs != null && theirs.withVersion(version.value()).equals(membership.config());
         return (version.value() == firstVersion || changesNothing)
-                && (version.isEpochStart() || version.epoch() > leaders.vote().peerEpoch())
-                && answers.isQuorum(answers.sideOf(leader));
+                && (version.isEpochStart() || version.epoch() > notification.vote().peerEpoch())
+                && speaksForQuorum;
     }
 
     /// A leader rejects a learner with a higher version than its own.

@@ -101,8 +101,12 @@ final class OwnHistory {
     }
 
     /// Whether the history itself has this server as its only voter, and not just a file that an operator can edit.
+    /// Without reconfiguration, the record may be from before the ensemble grew. It then counts only for ZooKeeper's
+    /// data, and for a server that merely outweighs the others.
     private boolean isAgreed() {
-        EnsembleConfig recorded = membership.isReconfigurable() || lineage().id() == 0
+        EnsembleConfig config = membership.config();
+        boolean outweighs = config.voterIds().stream().filter(config::mayLead).count() > 1;
+        EnsembleConfig recorded = membership.isReconfigurable() || lineage().id() == 0 || outweighs
                 ? membership.tryParse(history.tree().configText())
                 : null;
         return recorded != null && recorded.isQuorum(List.of(settings.self()));

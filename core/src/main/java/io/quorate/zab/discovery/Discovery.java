@@ -20,9 +20,11 @@ public final class Discovery {
     private final Set<ServerId> reported = new TreeSet<>();
     private final Set<ServerId> acknowledged = new TreeSet<>();
 
-    /// The learners that have made a new promise and are not rejected. For the proposed configuration, they count also
-    /// with a longer history: its new voters may have to follow a leader that lacks their uncommitted txns.
+    /// The learners that have made a new promise and are not rejected. Some may have a longer history.
     private final Set<ServerId> promised = new TreeSet<>();
+
+    /// The acknowledged servers whose histories end before the proposed configuration.
+    private final Set<ServerId> withoutChange = new TreeSet<>();
 
     private long epoch;
     private boolean epochChosen;
@@ -40,8 +42,7 @@ public final class Discovery {
         leaderZxid = lastZxid;
         epoch = acceptedEpoch + 1;
         reported.add(self);
-        acknowledged.add(self);
-        promised.add(self);
+        acknowledge(self, lastZxid);
         epochChosen = configurations.isQuorum(reported);
     }
 
@@ -89,10 +90,17 @@ public final class Discovery {
             return hasActiveQuorum;
         }
         if (!observer || becomesVoter(learner)) {
-            acknowledged.add(learner);
-            promised.add(learner);
+            acknowledge(learner, lastZxid);
         }
         return true;
+    }
+
+    private void acknowledge(ServerId server, Zxid lastZxid) {
+        acknowledged.add(server);
+        promised.add(server);
+        if (lastZxid.value() < configurations.lastSeen().version()) {
+            withoutChange.add(server);
+        }
     }
 
     /// Whether the new epoch rests on a report or a promise of `learner`.
@@ -102,7 +110,11 @@ public final class Discovery {
 
     /// Whether a quorum has accepted the new epoch.
     public boolean hasQuorum() {
+        // Once the change is committed, its voters commit txns alone. So a longer history counts for their quorum only
+        // if its further txns cannot have been committed.
+        boolean mayTruncate = configurations.isGivenUpWithout(withoutChange) || configurations.isIndispensable(self);
         return configurations.current().isQuorum(acknowledged)
-                && (!configurations.isChanging() || configurations.lastSeen().isQuorum(promised));
+                && (!configurations.isChanging()
+                        || configurations.lastSeen().isQuorum(mayTruncate ? promised : acknowledged));
     }
 }

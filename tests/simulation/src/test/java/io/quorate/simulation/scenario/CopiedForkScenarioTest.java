@@ -99,7 +99,11 @@ final class CopiedForkScenarioTest {
         moveToEpochZero(ensemble, 3, 100);
         ensemble.site.install(3, Software.ZOOKEEPER);
 
-        ensemble.assertServe(Set.of(1, 2), isCopy ? new int[] {2, 3} : new int[] {1, 2, 3});
+        if (!isCopy) {
+            ensemble.assertWait(2, 3);
+            ensemble.start(1);
+        }
+        ensemble.assertServe(Set.of(1, 2), 2, 3);
     }
 
     @Test

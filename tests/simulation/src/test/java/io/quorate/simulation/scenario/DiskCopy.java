@@ -1,5 +1,7 @@
 package io.quorate.simulation.scenario;
 
+import io.quorate.runtime.disk.RosterFile;
+import io.quorate.replica.Roster;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.model.StoredStat;
@@ -96,6 +98,12 @@ final class DiskCopy {
             directory.log().flush();
             long epoch = state.zxid().epoch();
             directory.epochs().save(epoch, epoch);
+        }
+    }
+
+    void write(Roster roster) {
+        try (DataDirectory directory = open()) {
+            new RosterFile(directory.rosterFile()).write(roster);
         }
     }
 

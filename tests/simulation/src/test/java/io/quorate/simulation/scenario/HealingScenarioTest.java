@@ -50,29 +50,26 @@ final class HealingScenarioTest {
         scenario.assertConverges();
     }
 
-    /// I-REJOIN: by its successor's clock, the ensemble's history is older than its own attempt.
+    /// I-REJOIN: its id has never had a quorum, so it needs no command.
     @Test
-    void aFirstLeaderThatFailedBeforeItHadFollowersKeepsItsVote() {
+    void aFirstLeaderThatFailedBeforeItHadFollowersJoinsAsAnEmptyServer() {
         Scenario scenario = three(_ -> {});
-        scenario.faults().jumpClock(2, -60_000);
         scenario.killBefore(3, Match.sends(PeerMessage.NewLeader.class));
         scenario.launch(2, 3);
         scenario.until("server 3 has adopted its epoch", () -> scenario.disk(3).currentEpoch() == 1);
         scenario.awaitDown(3);
         scenario.clearRules();
         scenario.start(1).client(2).create("/kept");
-        scenario.crash(1, 2);
 
-        scenario.start(2, 3);
+        scenario.start(3);
 
         scenario.assertConvergesWith("/kept");
     }
 
-    /// I-REJOIN: without the id, the others would look foreign, as their first znode seems older than the history.
+    /// I-REJOIN: with another id, the first leader would be foreign to its own history.
     @Test
     void theHistoryIdOutlastsAFirstLeaderWhoseNotificationsAreLost() {
         Scenario scenario = three(_ -> {});
-        scenario.faults().jumpClock(3, 60_000);
         Match.Latch leads = scenario.watch(3, Match.sends(PeerMessage.NewLeader.class));
         scenario.drop(3, Match.emits(Effect.SendNotification.class).and(_ -> leads.hasMatched()));
         scenario.start(2, 3).pass(1);
@@ -90,7 +87,7 @@ final class HealingScenarioTest {
 
     /// I-REJOIN: server 4 has saved an id that no quorum had, and the next leader has chosen another.
     @Test
-    void theOnlyFollowerOfAFirstLeaderKeepsItsVote() {
+    void theOnlyFollowerOfAFirstLeaderTakesTheNextId() {
         Scenario scenario = Scenario.of(5, settings -> settings.guards = new GuardSettings(true, 0));
         scenario.killBefore(3, Match.receives(PeerMessage.NewLeader.class));
         Match.Latch acknowledges = scenario.watch(4, Match.sends(PeerMessage.Ack.class));
@@ -102,7 +99,6 @@ final class HealingScenarioTest {
         scenario.start(1, 2, 3).client(3).create("/kept");
         long id = scenario.disk(3).roster().lineage().id();
         assertThat(scenario.disk(4).roster().lineage().id()).isNotIn(0L, id);
-        scenario.crash(1, 2);
 
         scenario.start(4, 5);
 

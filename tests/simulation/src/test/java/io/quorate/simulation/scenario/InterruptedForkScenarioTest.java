@@ -33,6 +33,9 @@ final class InterruptedForkScenarioTest {
             assertThat(isReached || operation > 10)
                     .as("a server that joins uses its disk")
                     .isTrue();
+            // A learner may wait for the failed leader for initLimit.
+            ensemble.start(quorum);
+            ensemble.site.holdsWithin(30_000, () -> IntStream.of(quorum).allMatch(ensemble.site::serves));
             ensemble.assertServe(writes, quorum);
         }
     }

@@ -113,7 +113,8 @@ final class KeptConfigurationScenarioTest {
         site.scenario().clearRules();
 
         if (isRestored) {
-            ensemble.rejoin(1);
+            ensemble.assertWait(1);
+            site.scenario().faults().requestRejoin(1);
         }
         ensemble.assertServe(Set.of(1, 2), 1, 3, 4);
     }

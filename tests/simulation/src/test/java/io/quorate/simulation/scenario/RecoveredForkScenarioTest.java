@@ -218,7 +218,8 @@ final class RecoveredForkScenarioTest {
         IntConsumer backup = ensemble.backUpAndWrite();
         ensemble.stop(2, 3, 4);
         ensemble.recover(1, true);
-        ensemble.serve(1, 2, 3, 4);
+        ensemble.serve(1, 2);
+        ensemble.serve(3, 4);
         ensemble.stop(4);
         ensemble.fill(backup, 1, 2, 3);
         ensemble.serve(1, 2, 3);

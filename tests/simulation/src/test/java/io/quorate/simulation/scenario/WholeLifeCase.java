@@ -29,8 +29,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Three servers that start on any directories, and an operator who does only what they advise. It checks the three
-/// rules of `docs/decisions/healing.md`.
+/// Three servers that start on any directories, and an operator who does only what they advise. It checks the rules
+/// of `docs/decisions/histories.md`.
 final class WholeLifeCase {
     private static final List<DirectoryState> STATES = List.of(DirectoryState.values());
     private static final List<String> ORDERS = List.of("123", "132", "213", "231", "312", "321");
@@ -99,7 +99,7 @@ final class WholeLifeCase {
             return "no quorum";
         }
         Impasse impasse = servesWithin(PATIENCE_MILLIS) ? null : followAdvice();
-        checkNothingIsErased(impasse != null && impasse.cause() != Impasse.Cause.OTHER_HISTORY);
+        checkNothingIsErased(impasse != null);
         return impasse == null ? "by itself" : "after " + impasse.cause();
     }
 
@@ -156,52 +156,58 @@ final class WholeLifeCase {
         return !started.isEmpty() && started.stream().allMatch(scenario::isServing);
     }
 
-    /// Rules 1 and 2.
     private Impasse followAdvice() {
         // The end of an earlier connection may be noticed late. A server then counts as absent until its next vote.
         holdsWithin(
                 60_000,
                 () -> impasses.size() == started.size()
-                        && Set.copyOf(impasses.values()).size() == 1);
+                        && advice().size() == 1);
         assertThat(impasses.keySet()).as("the servers that say why they wait").hasSameElementsAs(started);
-        assertThat(Set.copyOf(impasses.values())).as("their advice").hasSize(1);
+        assertThat(advice()).as("their advice").hasSize(1);
         Impasse impasse = impasses.values().iterator().next();
         boolean isJustified = switch (impasse.cause()) {
             case ABSENT_VOTERS ->
                 states.contains(DirectoryState.ABSENT)
                         && (emptied > 0 || !states.stream().allMatch(DirectoryState::isOfNoEnsemble));
-            case DIFFERENT_HISTORIES -> histories().size() > 1;
+            case DIFFERENT_HISTORIES, OTHER_HISTORY -> histories().size() > 1;
             case DAMAGED_FILES ->
                 impasse.servers().stream().map(this::stateOf).anyMatch(DirectoryState::isIncomplete)
                         && (emptied > 0 || !states.contains(DirectoryState.CURRENT));
-            case OTHER_HISTORY ->
-                impasse.servers().stream().map(this::stateOf).allMatch(DirectoryState.STANDALONE::equals)
-                        && histories().size() > 1;
             case NO_HISTORY, SERVES_ALONE, WRONG_TREE -> false;
         };
         assertThat(isJustified).as("%s is justified", impasse).isTrue();
-        if (impasse.cause() == Impasse.Cause.OTHER_HISTORY) {
-            int waiting = (int) impasse.survivor().value();
-            assertThat(znodesOn(waiting)).isEqualTo(held.get(waiting));
-            scenario.crash(waiting);
-            start(waiting, DirectoryState.EMPTY);
-            assertThat(servesWithin(PATIENCE_MILLIS))
-                    .as("all serve after %s", impasse)
-                    .isTrue();
+        if (!impasse.sides().isEmpty()) {
+            rejoin(impasse);
             return impasse;
         }
-        ServerId survivor = impasse.cause() == Impasse.Cause.DIFFERENT_HISTORIES
-                ? impasse.servers().get(random.nextInt(impasse.servers().size()))
-                : impasse.survivor();
-        Tree chosen = recover((int) survivor.value());
-        if (survivor.equals(impasse.survivor())) {
-            assertThat(chosen.zxid()).as("the zxid in the advice").isEqualTo(impasse.last());
-        }
+        Tree chosen = recover((int) impasse.survivor().value());
+        assertThat(chosen.zxid()).as("the zxid in the advice").isEqualTo(impasse.last());
         assertThat(servesWithin(PATIENCE_MILLIS))
                 .as("all serve after %s", impasse)
                 .isTrue();
         assertThat(znodesOf(scenario.tree(scenario.leader()))).isEqualTo(znodesOf(chosen));
         return impasse;
+    }
+
+    /// What each side holds may be reported later to some servers.
+    private Set<List<Object>> advice() {
+        return impasses.values().stream()
+                .map(one -> List.of(one.cause(), one.servers(), one.sides().isEmpty() ? one : one.sides().size()))
+                .collect(Collectors.toSet());
+    }
+
+    private void rejoin(Impasse impasse) {
+        int choices = impasse.cause() == Impasse.Cause.OTHER_HISTORY ? 1 : impasse.sides().size();
+        List<ServerId> kept = impasse.sides().get(random.nextInt(choices)).servers();
+        Set<String> znodes = znodesOf(scenario.tree((int) kept.getFirst().value()));
+        impasse.servers().stream()
+                .filter(server -> !kept.contains(server))
+                .forEach(server -> scenario.faults().requestRejoin((int) server.value()));
+        // Damaged files of the chosen history may then need a command of their own.
+        if (!servesWithin(PATIENCE_MILLIS)) {
+            assertThat(followAdvice().cause()).isEqualTo(Impasse.Cause.DAMAGED_FILES);
+        }
+        assertThat(znodesOf(scenario.tree(scenario.leader()))).containsAll(znodes);
     }
 
     private DirectoryState stateOf(ServerId server) {
@@ -226,11 +232,11 @@ final class WholeLifeCase {
         }
     }
 
-    /// Rule 3. A recovery tells the operator what it loses, so it needs no condition.
-    private void checkNothingIsErased(boolean hasRecovered) {
+    /// A command tells the operator what it loses, so it needs no condition.
+    private void checkNothingIsErased(boolean hasCommanded) {
         scenario.passMillis(500);
         Set<String> served = znodesOf(scenario.tree(scenario.leader()));
-        assertThat(served.isEmpty() && !hasRecovered && !histories().isEmpty())
+        assertThat(served.isEmpty() && !hasCommanded && !histories().isEmpty())
                 .as("serves as if it had no data")
                 .isFalse();
         if (Collections.frequency(states, DirectoryState.CURRENT) > (emptied == 0 ? 1 : 2)) {
@@ -246,7 +252,7 @@ final class WholeLifeCase {
                     .keySet()
                     .stream()
                     .anyMatch(file -> file.toString().endsWith("lostWrites"));
-            if (!hasRecovered && !served.containsAll(znodes)) {
+            if (!hasCommanded && !served.containsAll(znodes)) {
                 assertThat(reportsLoss)
                         .as("server %s reports writes_lost", server)
                         .isTrue();

@@ -1,5 +1,6 @@
 package io.quorate.simulation.scenario;
 
+import io.quorate.replica.Roster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.StoredStat;
@@ -20,7 +21,9 @@ final class WrongTreeScenarioTest {
         scenario.pass(1);
         scenario.crash(2);
         Tree right = scenario.disk(2).tree();
+        Roster roster = scenario.disk(2).roster();
         scenario.beginWith(2, DiskCopy.stateWith("/wrong", StoredStat.ZERO).withZxid(right.zxid()));
+        new DiskCopy(scenario.machine(2).disk(), scenario.world().setting().storage()).write(roster);
         scenario.start(2);
         if (isOtherFollowerBehind) {
             scenario.crash(1);

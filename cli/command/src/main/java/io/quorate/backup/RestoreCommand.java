@@ -40,6 +40,7 @@ import picocli.CommandLine.Parameters;
             "Makes data directories for servers of Quorate or Apache ZooKeeper, with all znodes as they were at a point in"
                     + " time. A moment that the backup does not have is refused.",
             "For an ensemble, stop all servers and their clients, and restore the same moment for each server."
+                    + " The command refuses while the other servers serve other data."
         })
 public final class RestoreCommand extends Subcommand {
     @Parameters(paramLabel = "DIR", description = "The backup: " + StoredHistory.KINDS + ".")
@@ -135,20 +136,33 @@ public final class RestoreCommand extends Subcommand {
 
     private void restore(PointInTime moment) throws IOException, InterruptedException {
         List<RestoreTarget> targets = targets();
+        List<ServerConfig> servers = new ArrayList<>();
+        for (Path config : configs) {
+            ConfiguredMembers.checked(config).ifPresent(servers::add);
+        }
         StoredHistory history = StoredHistory.at(directory, log);
         try (ProgressLine progress = ProgressLine.onTerminal()) {
             RestoredState state = history.stateAt(moment, progress);
             progress.hide();
             List<Long> newIds = newIds(targets, state.servers());
             Zxid zxid = state.tree().zxid();
-            long firstEpoch = firstEpoch(history.highestEpoch(), state, targets);
+            RunningMembers running = runningMembers(targets, newIds, servers);
+            EpochFloor floor = EpochFloor.of(targets, servers, running);
+            boolean restoresAll = state.servers().size() > 1
+                    && targets.size() >= state.servers().size();
+            long firstEpoch = firstEpoch(Math.max(history.highestEpoch(), zxid.epoch()), floor, restoresAll);
             // The zxid is above the backup's history, so no server replays that log on top of the restored
             // tree or sends it a DIFF. The zxid's counter distinguishes restores to different points in time.
             Tree restored = state.tree().withZxid(Zxid.of(firstEpoch, zxid.counter()));
-            checkFormerLogs(restored.zxid());
-            reportServingEnsemble(targets, newIds, restored.zxid());
-            for (Path config : configs) {
-                reportRecoveredMembers(config);
+            ServingEnsemble ensemble = new ServingEnsemble(running.servingQuorum());
+            if (ensemble.mayStemFrom(restored.zxid())) {
+                // These members have gone on from this very restore.
+                EpochFloor.of(targets, servers, RunningMembers.NONE).check(firstEpoch);
+                say(ensemble.note());
+            } else if (ensemble.keepsItsData()) {
+                throw new CommandException(ensemble.refusal());
+            } else {
+                floor.check(firstEpoch);
             }
             for (RestoreTarget target : targets) {
                 target.markUnfinished();
@@ -172,53 +186,13 @@ public final class RestoreCommand extends Subcommand {
         }
     }
 
-    /// `--to` does not name the dataLogDir, and a second restore of a backup gets the same epoch.
-    private void checkFormerLogs(Zxid restored) throws IOException {
-        for (Path data : directories) {
-            Path logs = new RestoreTarget(data, data).formerLogBeyond(restored);
-            if (logs != null) {
-                throw new CommandException(logs + " has txns after the restored state, and was the txn log of " + data
-                        + ". Move it away first; it may be needed. If the server has another dataLogDir now, use"
-                        + " --config instead of --to.");
-            }
-        }
-    }
-
-    private void reportServingEnsemble(List<RestoreTarget> targets, List<Long> newIds, Zxid restored)
-            throws IOException, InterruptedException {
-        if (configs.isEmpty()) {
-            return;
-        }
+    private RunningMembers runningMembers(List<RestoreTarget> targets, List<Long> newIds, List<ServerConfig> servers)
+            throws InterruptedException {
         Set<ServerId> own = Stream.concat(
                         newIds.stream().map(ServerId::new),
                         targets.stream().flatMap(target -> Stream.ofNullable(target.id())))
                 .collect(Collectors.toSet());
-        try {
-            ServingEnsemble ensemble = ServingEnsemble.of(configs.getFirst(), own);
-            if (ensemble.mayStemFrom(restored)) {
-                say(ensemble.note());
-            } else if (ensemble.keepsItsData()) {
-                warn(ensemble.warning());
-            }
-        } catch (CommandException e) {
-            warn(e.getMessage() + "\nIf they are serving, this server will join them, and discard the restored data.");
-        }
-    }
-
-    /// The other restored servers would elect a second leader.
-    private void reportRecoveredMembers(Path file) throws IOException {
-        ConfiguredServer server = ConfiguredServer.read(file, null, null);
-        ServerConfig config = server.config();
-        boolean isAlone = config == null
-                ? server.voters() == 1
-                : config.membership()
-                        .ensemble()
-                        .isQuorum(List.of(config.membership().self()));
-        if (isAlone && server.servers().size() > 1) {
-            Path members = ConfiguredServer.withMembers(file, server.entries());
-            warn(members + " gives one server the only vote, so that server will serve alone. If 'quorate recover' has"
-                    + " made that change, put the former members back first; see " + members + ".before-recovery-*.");
-        }
+        return servers.isEmpty() ? RunningMembers.NONE : RunningMembers.of(servers.getFirst(), own);
     }
 
     /// @throws CommandException if one of them is not empty
@@ -286,29 +260,15 @@ public final class RestoreCommand extends Subcommand {
         }
     }
 
-    private long firstEpoch(long highestOfSource, RestoredState state, List<RestoreTarget> targets) throws IOException {
-        long known = Math.max(highestOfSource, state.tree().zxid().epoch());
-        if (epoch != null) {
-            if (epoch <= known || epoch >= Integer.MAX_VALUE) {
-                throw new CommandException("--epoch is " + epoch + ", expected more than " + known
-                        + ", the highest epoch of the backup, and less than " + Integer.MAX_VALUE + ".");
-            }
-            return epoch;
+    /// @param restoresAll whether this run restores every member, so that no other run has to choose the same epoch
+    private long firstEpoch(long known, EpochFloor floor, boolean restoresAll) {
+        if (epoch == null) {
+            return restoresAll ? Math.max(epochAbove(known), floor.proposal()) : epochAbove(known);
         }
-        long former = 0;
-        for (RestoreTarget target : targets) {
-            former = Math.max(former, target.highestFormerEpoch());
+        if (epoch <= known || epoch >= Integer.MAX_VALUE) {
+            throw new CommandException("--epoch is " + epoch + ", expected more than " + known
+                    + ", the highest epoch of the backup, and less than " + Integer.MAX_VALUE + ".");
         }
-        if (former < epochAbove(known)) {
-            return epochAbove(known);
-        }
-        if (targets.size() >= state.servers().size() && targets.size() > 1) {
-            return epochAbove(former);
-        }
-        // A server that is restored with a higher epoch than the others would win an election with its old state.
-        warn("The files that were moved aside have reached epoch " + former
-                + ", which the backup does not know. To keep" + " zxids rising, restore all servers again with --epoch "
-                + epochAbove(former) + ".");
-        return epochAbove(known);
+        return epoch;
     }
 }

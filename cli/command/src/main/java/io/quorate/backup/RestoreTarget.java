@@ -6,7 +6,6 @@ import io.quorate.command.CommandException;
 import io.quorate.command.LocalFiles;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.model.ServerId;
-import io.quorate.model.Zxid;
 import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.configuration.MyId;
 import io.quorate.runtime.survivor.RestoredDirectory;
@@ -15,7 +14,6 @@ import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.EpochFiles;
 import io.quorate.storage.directory.LogLocation;
 import io.quorate.storage.directory.UnfinishedCommands;
-import io.quorate.storage.log.LogFile;
 import io.quorate.storage.snapshot.SnapshotFile;
 import io.quorate.tree.Tree;
 import java.io.IOException;
@@ -25,8 +23,10 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The directories of one stopped server that a restore fills.
@@ -92,41 +92,30 @@ record RestoreTarget(Path data, Path log) {
         return moved;
     }
 
-    /// The highest epoch in directories that were moved aside within `data`; 0 if there is none.
-    long highestFormerEpoch() throws IOException {
-        long highest = 0;
-        for (Path former : movedAside()) {
-            highest = Math.max(highest, Chapter.highestEpoch(former));
-        }
-        return highest;
-    }
-
-    /// A log directory that this server has used, and that has txns after `restored`; null if none
-    /// is known. A start would apply those txns to the restored tree, or take them for damage.
-    @Nullable
-    Path formerLogBeyond(Zxid restored) throws IOException {
-        for (Path former : movedAside()) {
-            Path logs = LogLocation.recordedIn(DISK, former);
-            if (logs != null
-                    && Files.isDirectory(logs)
-                    && Files.isReadable(logs)
-                    && Chapter.firstAndLastTxn(LogFile.in(DISK, logs).reversed()).stream()
-                            .anyMatch(txn -> txn.zxid().isAfter(restored))) {
-                return logs;
+    /// The readable `version-2` directories of this server, also those that were moved aside. `--to` does not name the
+    /// dataLogDir, so the one that former files have recorded is included.
+    Set<Path> formerDirectories() throws IOException {
+        Set<Path> former = new LinkedHashSet<>();
+        for (Path parent : List.of(data, log)) {
+            if (Files.isDirectory(parent)) {
+                DISK.list(parent).stream()
+                        .filter(name -> name.startsWith(DataDirectory.VERSION_DIRECTORY))
+                        .map(parent::resolve)
+                        .filter(RestoreTarget::isReadable)
+                        .forEach(former::add);
             }
         }
-        return null;
+        for (Path files : List.copyOf(former)) {
+            Path logs = LogLocation.recordedIn(DISK, files);
+            if (logs != null && isReadable(logs)) {
+                former.add(logs);
+            }
+        }
+        return former;
     }
 
-    private List<Path> movedAside() throws IOException {
-        if (!Files.isDirectory(data)) {
-            return List.of();
-        }
-        return DISK.list(data).stream()
-                .filter(name -> name.startsWith(DataDirectory.VERSION_DIRECTORY))
-                .map(data::resolve)
-                .filter(Files::isReadable)
-                .toList();
+    private static boolean isReadable(Path directory) {
+        return Files.isDirectory(directory) && Files.isReadable(directory);
     }
 
     /// Null if there is no `myid`.

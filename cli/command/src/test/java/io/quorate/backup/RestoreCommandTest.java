@@ -127,17 +127,37 @@ final class RestoreCommandTest {
     }
 
     @Test
-    void theMembersOfARecoveryAreReported() throws IOException {
+    void theOnlyVoterOfAnEnsembleWithObserversIsRestored() throws IOException {
         Chapter _ = chapter(1, history.states().get(2), 25, List.of());
-        Path config = Files.writeString(
-                directory.resolve("zoo.cfg"),
-                "dataDir=%s\nclientPort=2181\ninitLimit=5\nsyncLimit=5\nserver.1=127.0.0.1:2881:3881\nserver.2=127.0.0.1:2882:3882:observer\n"
-                        .formatted(directory.resolve("data")));
+        try (Socket closed = ThreeServers.closedPort()) {
+            Path config = Files.writeString(
+                    directory.resolve("zoo.cfg"), """
+                    dataDir=%s
+                    clientPort=2181
+                    initLimit=5
+                    syncLimit=5
+                    server.1=127.0.0.1:2881:3881
+                    server.2=127.0.0.1:2882:%d:observer
+                    """.formatted(directory.resolve("data"), closed.getLocalPort()));
 
-        CommandRun run = Tool.restore(archive(), "--config", config, "--myid", 1);
+            CommandRun run = Tool.restore(archive(), "--config", config, "--myid", 1);
 
-        assertThat(run.succeeded()).contains("Restored");
-        assertThat(run.err()).contains("will serve alone", "zoo.cfg.before-recovery-*");
+            assertThat(run.succeeded()).contains("Restored");
+            assertThat(run.err()).isEmpty();
+        }
+    }
+
+    @Test
+    void damagedFilesDoNotPreventARestore() throws IOException {
+        Chapter _ = chapter(1, history.states().get(2), 25, List.of());
+        Path files = Files.createDirectories(directory.resolve("data/version-2"));
+        for (String name : List.of("log.100000001", "snapshot.0", "currentEpoch", "logLocation")) {
+            Files.writeString(files.resolve(name), "This file is damaged.\n".repeat(10));
+        }
+        Path config = Files.writeString(directory.resolve("zoo.cfg"), "clientPort=1\ndataDir=" + files.getParent());
+
+        assertThat(Tool.restore(archive(), "--config", config, "--move-aside").succeeded())
+                .contains("at epoch 1000.");
     }
 
     @Test
@@ -209,9 +229,18 @@ final class RestoreCommandTest {
         Files.move(one.resolve("version-2"), one.resolve("version-2.old"));
         assertThat(Tool.restore(archive(), "--to", one, "--myid", 7).refused()).contains("has the myid 4, not 7");
         assertThat(Tool.restore(archive(), "--to", one, "--epoch", 1).refused()).contains("expected more than 1");
-        CommandRun again = Tool.restore(archive(), "--to", one);
-        assertThat(again.succeeded()).contains("begins at epoch 1000.");
-        assertThat(again.err()).contains("restore all servers again with --epoch 2000");
+        // No server has used the epoch yet.
+        assertThat(Tool.restore(archive(), "--to", one).succeeded()).contains("begins at epoch 1000.");
+
+        Files.writeString(one.resolve("version-2.old/acceptedEpoch"), "1001");
+        Files.move(one.resolve("version-2"), one.resolve("version-2.unused"));
+        Files.move(other.resolve("version-2"), other.resolve("version-2.unused"));
+        assertThat(Tool.restore(archive(), "--to", one).refused())
+                .contains("version-2.old has reached epoch 1001", "--epoch 2000");
+        assertThat(Tool.restore(archive(), "--to", one, "--epoch", 900).refused())
+                .contains("--epoch 2000");
+        assertThat(Tool.restore(archive(), "--to", one, "--to", other).succeeded())
+                .contains("begins at epoch 2000.");
     }
 
     @Test
@@ -264,16 +293,12 @@ final class RestoreCommandTest {
         Files.move(data.resolve("version-2"), data.resolve("version-2.old"));
 
         CommandRun second = Tool.restore(archive(), "--to", data);
-        assertThat(second.refused()).contains(log.resolve("version-2") + " has txns");
+        assertThat(second.refused()).contains(log.resolve("version-2") + " has reached epoch", "--epoch 2000");
         assertThat(data.resolve("version-2")).doesNotExist();
 
         String _ = Tool.restore(archive(), "--to", data, "--epoch", 2000).succeeded();
         assertThat(Tool.load(data, log).digest())
                 .isEqualTo(history.states().get(4).digest());
-
-        Files.move(data.resolve("version-2"), data.resolve("version-2.older"));
-        Files.move(log.resolve("version-2"), log.resolve("version-2.old"));
-        assertThat(Tool.restore(archive(), "--to", data).succeeded()).contains("begins at epoch 1000.");
     }
 
     @Test

@@ -363,7 +363,11 @@ final class RealSite implements Site, AutoCloseable {
         if (!succeeds(server, "backup", List.of(backup, "--config", configOf(server)))) {
             return null;
         }
-        return target -> assertThat(succeeds(target, "restore", List.of(backup, "--config", configOf(target))))
+        // With --to, the command cannot know of a serving quorum, so the servers have to cope with every restore.
+        return target -> assertThat(succeeds(
+                        target,
+                        "restore",
+                        List.of(backup, "--to", ensemble.member(target).dataDirectory())))
                 .as("quorate restore succeeds on server %d", target)
                 .isTrue();
     }

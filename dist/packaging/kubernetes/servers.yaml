@@ -33,7 +33,7 @@ spec:
   template:
     metadata:
       annotations:
-        checksum/config: f3051e22a4bccfe6e859fa7b54a0678b0b5b1f88d50782f6bbc742d1c70d8ae6
+        checksum/config: 9ce18b7a1af8e0d67cfb62b5abce2849d7ce073fb444269631061770d2b69025
       labels:
         app.kubernetes.io/name: quorate
     spec:

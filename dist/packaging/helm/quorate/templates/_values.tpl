@@ -121,6 +121,7 @@
 {{- /* Keys of zoo.cfg; secrets to mount, by directory; passwords for the chart's own secret; variables for jaas.sh. */}}
 {{- $keys := pick $v "tickTime" "initLimit" "syncLimit" "preAllocSize" "snapCount" "maxClientCnxns" "maxSessionTimeout" }}
 {{- $_ := set $keys "4lw.commands.whitelist" ($v.fourlwCommandsWhitelist | default "srvr,load,conn,hour") }}
+{{- $_ := set $keys "firstElection" "all" }}
 {{- range $key, $value := $v.autopurge }}{{ $_ := set $keys (print "autopurge." $key) $value }}{{ end }}
 {{- $mounts := dict }}
 {{- $passwords := dict }}

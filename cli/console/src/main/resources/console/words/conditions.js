@@ -155,6 +155,8 @@ export const CONDITIONS = {
     '无法选出 leader：除去丢失数据的投票服务器（%s）后，达不到多数派。',
   'Bring their data directories back. If they are lost for good, stop the server with the newest data and run quorate recover there.':
     '恢复它们的数据目录。如果已永久丢失，请停止数据最新的服务器，并在该服务器上运行 quorate recover。',
+  'The ensemble waits for all its voters, because those that run have no data. That is normal at the first start. Start the missing voters (%s). Only if they will never run, %s':
+    '正在运行的投票服务器都没有数据，所以集群要等全部投票服务器到齐。首次启动时这是正常现象。请启动缺席的投票服务器（%s）。只有确定它们不会再运行时，才需要%s',
   'Start the missing voters (%s): they may have writes that the others lack. If they are lost for good, %s':
     '启动缺席的投票服务器（%s）：它们可能持有其他服务器没有的写入。如果已永久丢失，请%s',
   'Servers %s have writes of different histories. Stop the server whose data you need, run quorate recover ZOO_CFG --keep-members there, and start it. The other histories are kept aside, and are no longer served.':

@@ -7,9 +7,17 @@ import io.quorate.operation.MemoryLimit;
 /// @param healsFromPeers whether servers tell each other who has had data, and who has lost it
 /// @param memoryLimitBytes the size at which the tree stops growing if this server votes; 0 for no limit
 /// @param defaultMemoryLimitBytes the limit that follows from this server's heap; 0 if the heap is unknown
-public record GuardSettings(boolean healsFromPeers, long memoryLimitBytes, long defaultMemoryLimitBytes) {
+/// @param needsAllVotersFirst whether an empty directory votes only after a roll call of all voters. That needs
+///     `healsFromPeers`, and an ensemble
+public record GuardSettings(
+        boolean healsFromPeers, long memoryLimitBytes, long defaultMemoryLimitBytes, boolean needsAllVotersFirst) {
     /// ZooKeeper's behavior.
     public static final GuardSettings OFF = new GuardSettings(false, 0);
+
+    /// With a first election by a majority.
+    public GuardSettings(boolean healsFromPeers, long memoryLimitBytes, long defaultMemoryLimitBytes) {
+        this(healsFromPeers, memoryLimitBytes, defaultMemoryLimitBytes, false);
+    }
 
     /// With a configured limit.
     public GuardSettings(boolean healsFromPeers, long memoryLimitBytes) {

@@ -115,7 +115,10 @@ public record Settings(
                 membership,
                 reloaded(next.failover),
                 new GuardSettings(
-                        guards.healsFromPeers(), next.guards.memoryLimitBytes(), guards.defaultMemoryLimitBytes()),
+                        guards.healsFromPeers(),
+                        next.guards.memoryLimitBytes(),
+                        guards.defaultMemoryLimitBytes(),
+                        guards.needsAllVotersFirst()),
                 seed);
     }
 

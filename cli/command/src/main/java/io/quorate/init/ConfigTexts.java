@@ -38,7 +38,9 @@ final class ConfigTexts {
                 # With a second disk, also set dataLogDir.
                 dataDir=%s
                 autopurge.purgeInterval=1
-                # Enable this once the ensemble runs: servers that have lost their disks then never begin a new history.
+                # Empty servers begin an ensemble only when all voters run, because a missing one may have the data.
+                firstElection=all
+                # Enable this once the ensemble runs: the servers then begin no new history even if all disks are lost.
                 #db.autocreate=false
 
                 # The members at the first start. Change them with quorate members, which writes to reconfigDirectory.

@@ -36,6 +36,9 @@ record Instructions(Path root, InitSettings settings, Instant now) {
         }
         lines.add("");
         lines.addAll(installation(hosts));
+        if (hosts.size() > 1) {
+            lines.add("The ensemble begins to serve when all " + hosts.size() + " servers run.");
+        }
         lines.add("Then, on this machine:");
         lines.add("  export " + ClientConfiguration.VARIABLE + "="
                 + quoted(root.resolve(OPERATOR)

@@ -135,6 +135,10 @@ final class PlainEnsembleTest {
     @Test
     @Tag("long")
     void serversInNeighbouringModesFormAQuorum() throws Exception {
+        // The first election needs all three.
+        start(zooCfg(1), zooCfg(2), zooCfg(3));
+        servers.forEach(Server::close);
+        servers.clear();
         String mode = "quorum.auth.secretMode=";
         List<String> steps = List.of("", mode + "accept", mode + "send", mode + "require");
         for (int step = 1; step < steps.size(); step++) {

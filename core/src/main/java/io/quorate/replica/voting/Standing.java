@@ -80,7 +80,15 @@ public final class Standing {
         this.clock = clock;
         this.outbox = outbox;
         marks = new Marks(self, recovered, history, membership, reports);
-        right = new VotingRight(self, recovered, history, membership, reports, localSessions, outbox);
+        right = new VotingRight(
+                self,
+                settings.guards().needsAllVotersFirst(),
+                recovered,
+                history,
+                membership,
+                reports,
+                localSessions,
+                outbox);
         lineage = new Lineage(settings, recovered.readable(), history, membership, reports, marks, fork, right, clock);
         if (marks.wasStandalone()) {
             HistorySummary own = lineage.summary();

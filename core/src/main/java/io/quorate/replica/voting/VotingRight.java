@@ -38,6 +38,7 @@ final class VotingRight {
 
     VotingRight(
             ServerId self,
+            boolean needsAllVotersFirst,
             Recovered recovered,
             History history,
             Membership membership,
@@ -50,13 +51,18 @@ final class VotingRight {
         this.reports = reports;
         this.localSessions = localSessions;
         this.outbox = outbox;
-        state = initialState(recovered, reports.recoveredEpoch());
+        state = initialState(recovered, reports.recoveredEpoch(), needsAllVotersFirst);
         isInitialized = recovered.declaredNew();
     }
 
     /// {@link #updateSupport} ends the support for a recovery if this server has enrolled since that recovery.
-    private static VotingState initialState(Recovered recovered, long recoveredEpoch) {
+    private static VotingState initialState(Recovered recovered, long recoveredEpoch, boolean needsAllVotersFirst) {
         if (recovered.mayVote()) {
+            if (needsAllVotersFirst
+                    && recovered.currentEpoch() == 0
+                    && recovered.tree().zxid().equals(Zxid.ZERO)) {
+                return new Abstaining(Rejoin.EMPTY);
+            }
             return new Voting(recovered.declaredNew());
         }
         return recoveredEpoch > 0 && recovered.rejoin() != Rejoin.DAMAGED

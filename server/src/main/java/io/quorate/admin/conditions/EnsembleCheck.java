@@ -125,7 +125,7 @@ public record EnsembleCheck(
         if (impasse != null) {
             return ImpasseAdvice.of(impasse);
         }
-        if (status.rejoining().lacksQuorum()) {
+        if (status.rejoining().lacksQuorum() && !mayBeNew(status)) {
             return Sentence.of(
                     "Too many voters have lost their data: see docs/troubleshooting.md#the-majority-is-lost.");
         }
@@ -142,6 +142,14 @@ public record EnsembleCheck(
                 : Sentence.of(
                         "Start the missing servers. If they run, wait a moment, and then check the network. If they cannot return, see docs/troubleshooting.md#the-majority-is-lost.");
         return withCauses(status.config().voterIds(), advice);
+    }
+
+    /// Whether this server may be one of several new ones that wait for their first election.
+    public static boolean mayBeNew(Status status) {
+        Rejoin reason = status.rejoining().reason();
+        return status.state() == ServerState.LOOKING
+                && status.epoch() == 0
+                && (reason == Rejoin.EMPTY || reason == Rejoin.NONE);
     }
 
     /// With an oracle, one of two voters can go on alone.

@@ -12,9 +12,13 @@ public final class ImpasseAdvice {
         String servers = Amounts.list(impasse.servers());
         return switch (impasse.cause()) {
             case ABSENT_VOTERS ->
-                Sentence.of(
-                        "Start the missing voters (%s): they may have writes that the others lack. If they are lost for good, %s",
-                        servers, command(impasse));
+                impasse.last().equals(Zxid.ZERO)
+                        ? Sentence.of(
+                                "The ensemble waits for all its voters, because those that run have no data. That is normal at the first start. Start the missing voters (%s). Only if they will never run, %s",
+                                servers, command(impasse))
+                        : Sentence.of(
+                                "Start the missing voters (%s): they may have writes that the others lack. If they are lost for good, %s",
+                                servers, command(impasse));
             case DIFFERENT_HISTORIES ->
                 Sentence.of(
                         "Servers %s have writes of different histories. Stop the server whose data you need, run quorate recover ZOO_CFG --keep-members there, and start it. The other histories are kept aside, and are no longer served.",

@@ -19,6 +19,9 @@ import io.quorate.admin.conditions.RuleCheck;
 import io.quorate.admin.conditions.Severity;
 import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
+import io.quorate.replica.Impasse;
+import io.quorate.replica.Rejoining;
 import io.quorate.replica.Status;
 import io.quorate.replica.fairness.ClientRule;
 import io.quorate.runtime.configuration.ServerConfig;
@@ -101,7 +104,7 @@ public final class ConditionMonitor {
                         stats.recentEvents()::impasse,
                         stats::observers,
                         membership.oracle() != null),
-                new RejoiningCheck(() -> stats.status().rejoining(), stats.recentEvents()::impasse),
+                new RejoiningCheck(() -> lossOfData(stats), stats.recentEvents()::impasse),
                 new ElectionCheck(stats.recentEvents()::electionRisks),
                 new LostWritesCheck(lostWrites),
                 new HeapCheck(() -> stats.status().memory(), stats::grownSubtrees, membership.standalone()),
@@ -119,6 +122,18 @@ public final class ConditionMonitor {
                 new RuleCheck(() -> ClientRule.in(stats.appliedTree()), InstantSource.system()),
                 new FlushCheck(stats.measurements(), System.nanoTime()),
                 new DigestMismatchCheck(stats.measurements()));
+    }
+
+    /// New servers that wait for their first election have lost nothing. {@link EnsembleCheck} reports that wait.
+    private static Rejoining lossOfData(LiveServerStats stats) {
+        Status status = stats.status();
+        Impasse impasse = stats.recentEvents().impasse();
+        boolean mayBeNew = stats.config().storage().guards().needsAllVotersFirst()
+                && EnsembleCheck.mayBeNew(status)
+                && (impasse == null
+                        || (impasse.cause() == Impasse.Cause.ABSENT_VOTERS
+                                && impasse.last().equals(Zxid.ZERO)));
+        return mayBeNew ? Rejoining.NONE : status.rejoining();
     }
 
     private void logChanges() {

@@ -6,6 +6,7 @@ import io.quorate.metrics.Metric;
 import io.quorate.model.Invariant;
 import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
@@ -128,6 +129,9 @@ public final class ReplicaLogger {
             case Effect.Progressed(Progress progress) -> onProgress.accept(progress);
             case Effect.CannotRejoin(var servers) -> throw cannotRejoin.apply(servers);
             case Effect.ImpasseChanged(var impasse) -> recentEvents.onImpasse(impasse);
+            case Effect.HistoryChosen(var _, var last)
+            when last.equals(Zxid.ZERO) ->
+                LOG.info("All voters are present, and none has data. They begin a new ensemble");
             case Effect.HistoryChosen(var holder, var last) ->
                 LOG.warn(
                         "No quorum of the voters has the same history. The ensemble goes on"

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.quorate.harness.Command;
 import io.quorate.model.ServerId;
 import io.quorate.runtime.configuration.ConfigReader;
+import io.quorate.runtime.configuration.ConfiguredGuards;
 import io.quorate.runtime.configuration.SelfManagement;
 import io.quorate.runtime.configuration.ServerConfig;
 import java.io.IOException;
@@ -144,6 +145,18 @@ final class ChartTest {
             assertThat(Objects.requireNonNull(config.selfManagement().temporary())
                             .votes())
                     .isEqualTo(id.value() <= 7);
+        }
+    }
+
+    @Test
+    void theFirstElectionNeedsAllVotersUnlessTheValuesSayOtherwise(@TempDir Path data) throws Exception {
+        Map<String, Boolean> cases =
+                Map.of("replicas=3", true, "replicas=1", false, "config.firstElection=majority", false);
+        for (var entry : cases.entrySet()) {
+            assertThat(ConfiguredGuards.of(config(render("a", entry.getKey()), 1, data))
+                            .needsAllVotersFirst())
+                    .as(entry.getKey())
+                    .isEqualTo(entry.getValue());
         }
     }
 

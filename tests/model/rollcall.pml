@@ -19,8 +19,8 @@ mtype = {
   ALL_EMPTY,       /* goal: the ensemble forms after all disks were emptied */
 
   /* search LOSSES=1 */
-  FORMER_SUPPORTS, /* bestKept: a server that has lost data since the recovery supports the recovered history */
-  RECOVERED        /* goal: the survivor leads with a supporter that knows of no other voter */
+  STAYS_NEW,       /* bestKept: a server without a vote elects a recovered history that a quorum has continued */
+  RECOVERED        /* goal: the survivor leads with an elector that knows of no other voter */
 }
 
 #define VOTING     0
@@ -43,9 +43,10 @@ byte epoch;
 byte losses;
 byte committed;
 byte recovered;    /* the epoch of the recovery */
-bool isFormer[3];  /* it has had a leader's history since the recovery */
 
+#define isNewRecovery (recovered > 0 && (history[me] / EPOCH == recovered || planted(STAYS_NEW)))
 #define accepts(voter) (state[voter] == VOTING && history[me] >= history[voter] || \
+    state[voter] == ABSTAINING && isNewRecovery || \
     state[voter] == SUPPORTING && (history[me] >= best[voter] || planted(SUPPORT_ANY)))
 
 inline lose(left) {
@@ -68,9 +69,7 @@ inline lead(voter) {
   require(bestKept, (txnsOf(me) & committed) == committed);
   reach(SUPPORTED, state[voter] == SUPPORTING && wasSetBack[me] && committed != 0);
   reach(ALL_EMPTY, epoch > 0 && history[0] + history[1] + history[2] == 0);
-  reach(RECOVERED, recovered > 0 && state[voter] == SUPPORTING && answered[voter] == 1 << voter);
-  isFormer[me] = recovered > 0;
-  isFormer[voter] = recovered > 0;
+  reach(RECOVERED, recovered > 0 && state[voter] == ABSTAINING && answered[voter] == 1 << voter);
   epoch++;
   history[me] = epoch * EPOCH + txnsOf(me);
   history[voter] = history[me];
@@ -116,11 +115,6 @@ active [3] proctype server() {
        answered[me] = 0
      }
   :: d_step { RECOVERS && recovered == 0 && epoch < LAST_EPOCH -> recover(); skip }
-  :: d_step {
-       state[me] == ABSTAINING && recovered > 0 && (!isFormer[me] || planted(FORMER_SUPPORTS)) ->
-       state[me] = SUPPORTING;
-       best[me] = recovered * EPOCH
-     }
   :: d_step { mayLeadWith(next) -> lead(next); skip }
   :: d_step { mayLeadWith(previous) -> lead(previous); skip }
   :: d_step { hasLeader[me] && hasLeader[next] -> commit(next) }

@@ -53,8 +53,10 @@ mtype = {
   SEED_IGNORES,     /* notDisplaced: an empty server elects a seed although another written history is present */
   BEGUN_IS_NEW,     /* notErased: any empty server elects a new history that has begun an epoch with an elector */
   BEST_ID_WINS,     /* notDisplaced: a roll call chooses between two ids with writes */
-  GROWN,            /* goal: an empty server elects a history with a write that one server made alone */
   RESTORED,         /* goal: a forgotten server with writes waits for two restored ones, and joins after the command */
+
+  /* search ACTIONS=3 */
+  GROWN,            /* goal: a standalone server with a write leads one of two new servers, without a roll call */
 
   /* search ALL_FIRST=1 */
   MAJORITY_FIRST,   /* notDisplaced: empty servers elect without a roll call */
@@ -288,7 +290,7 @@ inline lead(voter) {
   peer = third(me, voter);
   require(notDisplaced, !(isEmpty(voter) && displaces(peer)) || mayDisplace);
   require(waitEnds, elections < ELECTIONS + 3);
-  reach(GROWN, origin[me] == SEED && isEmpty(voter) && !called[voter] && tree[me] & ~tree[peer]);
+  reach(GROWN, origin[me] == SEED && tree[me] && !called[voter] && asFounder(voter, peer) && !marker[peer]);
   reach(SEEDED, origin[me] == SEED && isEmpty(voter) && id[peer] == ENSEMBLE && tree[me]);
   reach(RESUMED, hasBegun[me] && resumes(voter, me) && !called[voter]);
   elections++;

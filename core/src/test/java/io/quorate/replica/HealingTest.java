@@ -2,11 +2,11 @@ package io.quorate.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.protocol.peer.HistorySummary;
-import io.quorate.protocol.peer.Lineage;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.HistorySummary;
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.Progress;
@@ -14,8 +14,6 @@ import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.peer.Vote;
 import io.quorate.zab.quorum.TestConfigs;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -92,7 +90,8 @@ final class HealingTest {
 
     private void joinAfterAFailedAttempt() {
         Vote forThree = new Vote(new ServerId(3), Zxid.ZERO, 1, 0);
-        PeerReport firstAttempt = PeerReport.NONE.with(false, Progress.NONE, HistorySummary.ofVote(0, Zxid.ZERO), Lineage.shared(1));
+        PeerReport firstAttempt =
+                PeerReport.NONE.with(false, Progress.NONE, HistorySummary.ofVote(0, Zxid.ZERO), Lineage.shared(1));
         for (long voter : List.of(2L, 3L)) {
             ServerState state = voter == 3 ? ServerState.LEADING : ServerState.FOLLOWING;
             var notification = new ElectionNotification(

@@ -3,7 +3,6 @@ package io.quorate.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class LastBackupTest {
@@ -28,7 +27,8 @@ final class LastBackupTest {
         long farFuture = Long.MAX_VALUE / 2;
         ensemble.begin();
         ensemble.kill(1);
-        ensemble.server(1).disk.roster = new Roster(ensemble.server(1).disk.roster.lineage(), Map.of(), farFuture, 0);
+        ensemble.server(1).disk.roster =
+                new Roster(ensemble.server(1).disk.roster.lineage(), Map.of(), farFuture, 0);
         ensemble.start(1);
         ensemble.passUntil(ensemble::allServe);
         assertThat(onDisk(3)).isZero();

@@ -16,7 +16,6 @@ import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.client.Response;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -187,7 +186,8 @@ final class MemoryLimitTest {
         createPercentOfTheLimit(start(0), percent);
         ensemble.servers.forEach((id, server) -> {
             ensemble.crash(id);
-            server.disk.roster = new Roster(server.disk.roster.lineage(), Map.of(new ServerId(id % 3 + 1), LIMIT), 0, 0);
+            server.disk.roster =
+                    new Roster(server.disk.roster.lineage(), Map.of(new ServerId(id % 3 + 1), LIMIT), 0, 0);
         });
         restart(heapFor(LIMIT), 1, 2, 3);
 

@@ -11,7 +11,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// A server's stable storage, in memory. Commands are queued until they are executed; a crash discards the queue.
@@ -147,7 +146,8 @@ final class TestDisk {
         base = backup;
         acceptedEpoch = 1000;
         currentEpoch = 1000;
-        roster = Roster.of(Lineage.begin(Lineage.Origin.RESTORE, 1000, backup.zxid().value()));
+        roster = Roster.of(
+                Lineage.begin(Lineage.Origin.RESTORE, 1000, backup.zxid().value()));
     }
 
     /// Simulates `quorate recover`.

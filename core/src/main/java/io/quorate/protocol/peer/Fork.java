@@ -1,9 +1,9 @@
 package io.quorate.protocol.peer;
 
-import io.quorate.protocol.JuteReader;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.peer.Lineage.Origin;
+import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.peer.Lineage.Ancestry;
+import io.quorate.protocol.peer.Lineage.Origin;
 import java.util.List;
 
 /// What release 0.6.0 saves and sends when a server has run alone. It keeps the history's id in that case.
@@ -27,7 +27,9 @@ public record Fork(
     public Lineage lineage(long historyId, long recoveredEpoch) {
         if (!open) {
             Ancestry recovered = new Ancestry(List.of(historyId), Zxid.ZERO, recoveredEpoch, 0);
-            return Lineage.shared(historyId).withZooKeeper().withAncestry(recoveredEpoch > 0 ? recovered : Ancestry.NONE);
+            return Lineage.shared(historyId)
+                    .withZooKeeper()
+                    .withAncestry(recoveredEpoch > 0 ? recovered : Ancestry.NONE);
         }
         if (kind.equals("RESTORE")) {
             return written
@@ -41,7 +43,9 @@ public record Fork(
             return begun.withAncestry(new Ancestry(List.of(historyId, 0L), baseZxid, firstEpoch, baseEpoch));
         }
         // An ensemble that began with one voter must keep its id while its observers are upgraded.
-        return firstEpoch <= 1 && historyId != 0 ? begun.withId(historyId).withZooKeeper() : begun.withAncestry(new Ancestry(List.of(historyId), baseZxid, 0, 0));
+        return firstEpoch <= 1 && historyId != 0
+                ? begun.withId(historyId).withZooKeeper()
+                : begun.withAncestry(new Ancestry(List.of(historyId), baseZxid, 0, 0));
     }
 
     static Fork read(JuteReader in) {
@@ -54,6 +58,15 @@ public record Fork(
         long lastEpoch = PeerReport.readEpoch(in);
         long baseEpoch = PeerReport.readEpoch(in);
         Zxid base = new Zxid(in.readLong());
-        return new Fork(name, kind, firstEpoch, lastEpoch, baseEpoch, base, in.readBoolean(), in.readBoolean(), in.readBoolean());
+        return new Fork(
+                name,
+                kind,
+                firstEpoch,
+                lastEpoch,
+                baseEpoch,
+                base,
+                in.readBoolean(),
+                in.readBoolean(),
+                in.readBoolean());
     }
 }

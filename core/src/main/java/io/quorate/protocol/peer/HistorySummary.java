@@ -1,8 +1,8 @@
 package io.quorate.protocol.peer;
 
+import io.quorate.model.Zxid;
 import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.JuteWriter;
-import io.quorate.model.Zxid;
 import java.util.List;
 
 /// The history on a server's disk, whether or not the server may vote with it. Part of a {@link PeerReport}:

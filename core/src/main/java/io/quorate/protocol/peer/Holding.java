@@ -1,8 +1,8 @@
 package io.quorate.protocol.peer;
 
+import io.quorate.model.Zxid;
 import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.JuteWriter;
-import io.quorate.model.Zxid;
 
 /// What an operator needs to choose between two histories.
 ///

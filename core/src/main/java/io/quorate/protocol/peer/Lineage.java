@@ -1,8 +1,8 @@
 package io.quorate.protocol.peer;
 
+import io.quorate.model.Zxid;
 import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.JuteWriter;
-import io.quorate.model.Zxid;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -129,7 +129,8 @@ public record Lineage(long id, Origin origin, long aloneEpoch, boolean hasHadZoo
         out.writeBoolean(hasHadZooKeeper);
         out.writeInt(ancestry.formerIds.size());
         ancestry.formerIds.forEach(out::writeLong);
-        List.of(ancestry.partedAt.value(), ancestry.recoveredEpoch, ancestry.seenEpoch).forEach(out::writeLong);
+        List.of(ancestry.partedAt.value(), ancestry.recoveredEpoch, ancestry.seenEpoch)
+                .forEach(out::writeLong);
     }
 
     static Lineage read(JuteReader in) {

@@ -1,9 +1,9 @@
 package io.quorate.protocol.peer;
 
+import io.quorate.model.ServerId;
 import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.MalformedException;
-import io.quorate.model.ServerId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

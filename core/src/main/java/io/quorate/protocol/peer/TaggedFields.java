@@ -202,7 +202,8 @@ record TaggedFields(
         HistorySummary history =
                 summary == null ? null : HistorySummary.read(summary, isOutdated, report.recoveredEpoch(), fork.open());
         // Release 0.6.0 also reports a recovery of which it has only heard.
-        long recoveredEpoch = history != null && history.epoch() < report.recoveredEpoch() ? 0 : report.recoveredEpoch();
+        long recoveredEpoch =
+                history != null && history.epoch() < report.recoveredEpoch() ? 0 : report.recoveredEpoch();
         Lineage lineage = values.containsKey(FORK) ? fork.lineage(id, recoveredEpoch) : null;
         JuteReader own = values.get(LINEAGE);
         return report.with(

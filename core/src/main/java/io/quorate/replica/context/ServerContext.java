@@ -89,16 +89,7 @@ public final class ServerContext {
         memory = new TreeMemory(settings, history, membership, reports, clock);
         localSessions = new LocalSessions(settings.tickMillis());
         standing = new Standing(
-                settings,
-                recovered,
-                history,
-                membership,
-                reports,
-                oracle,
-                localSessions,
-                election,
-                clock,
-                outbox);
+                settings, recovered, history, membership, reports, oracle, localSessions, election, clock, outbox);
         disk = new DiskWatchdog(this::settings, history, clock, outbox);
         listening = new ListeningTime(settings.failover(), clock, disk);
         adminCalls = new AdminCalls(outbox);

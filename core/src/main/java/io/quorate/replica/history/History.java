@@ -1,8 +1,8 @@
 package io.quorate.replica.history;
 
-import io.quorate.protocol.peer.Holding;
 import io.quorate.model.Invariant;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.Holding;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.SessionMove;
 import io.quorate.replica.Effect;

@@ -1,9 +1,9 @@
 package io.quorate.replica.history;
 
-import io.quorate.protocol.peer.Holding;
 import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.Holding;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.tree.NewestChange;

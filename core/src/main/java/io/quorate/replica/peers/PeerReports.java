@@ -1,9 +1,9 @@
 package io.quorate.replica.peers;
 
+import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.Lineage;
-import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.PeerReport;
 import io.quorate.replica.Effect;
 import io.quorate.replica.GuardSettings;
@@ -14,14 +14,12 @@ import io.quorate.replica.Roster;
 import io.quorate.replica.Settings;
 import io.quorate.replica.membership.Membership;
 import io.quorate.replica.step.Outbox;
-import io.quorate.zab.quorum.Configurations;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /// Keeps the {@link Roster}, and what the other servers report of their memory limits, of backups, and of their votes.
 public final class PeerReports {
@@ -60,8 +58,8 @@ public final class PeerReports {
         // Otherwise an operator has removed or replaced the history on purpose, and has left the roster behind.
         boolean hasHistory =
                 recovered.currentEpoch() > 0 || recovered.tree().zxid().isAfter(Zxid.ZERO);
-        boolean fitsHistory = hasHistory
-                && recovered.currentEpoch() >= saved.lineage().recoveredEpoch();
+        boolean fitsHistory =
+                hasHistory && recovered.currentEpoch() >= saved.lineage().recoveredEpoch();
         if ((fitsHistory || !recovered.mayVote()) && guards.healsFromPeers()) {
             lineage = saved.lineage();
             joinedMillis = saved.joinedMillis();

@@ -253,9 +253,7 @@ public final class Looking implements Role {
 
     /// True once, after the grace period. A server without a valid history never enters read-only mode.
     private boolean tryEnterReadOnly() {
-        if (!readOnlyDelay.isDue(clock.nowNanos())
-                || !context.hasFullVote()
-                || context.needsSnapshot()) {
+        if (!readOnlyDelay.isDue(clock.nowNanos()) || !context.hasFullVote() || context.needsSnapshot()) {
             return false;
         }
         readOnlyDelay.stop();
@@ -318,7 +316,9 @@ public final class Looking implements Role {
                 election.support(history.currentEpoch(), history.lastLogged(), clock.nowNanos());
             case VotingState.Voting ignored ->
                 election.lookForLeader(history.lastLogged(), history.currentEpoch(), clock.nowNanos());
-            case VotingState.Supporting min -> election.support(min.winner().history().epoch(), min.winner().history().last(), clock.nowNanos());
+            case VotingState.Supporting min ->
+                election.support(
+                        min.winner().history().epoch(), min.winner().history().last(), clock.nowNanos());
             case VotingState.Abstaining ignored -> election.abstain(clock.nowNanos());
         }
     }

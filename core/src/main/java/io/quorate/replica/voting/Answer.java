@@ -66,9 +66,7 @@ public record Answer(
     /// Whether a client has written to the history, or an operator has chosen it.
     public boolean isUsed() {
         return hasHistory()
-                && (history.written()
-                        || lineage.origin() == Origin.RESTORE
-                        || lineage.recoveredEpoch() > 0);
+                && (history.written() || lineage.origin() == Origin.RESTORE || lineage.recoveredEpoch() > 0);
     }
 
     public boolean isForeignTo(Answer other) {
@@ -89,7 +87,8 @@ public record Answer(
     private boolean mayBeOnZooKeeper(Answer zooKeeper) {
         return switch (lineage.origin()) {
             case SHARED -> true;
-            case RESTORE, RECOVERY -> zooKeeper.history.epoch() >= history.last().epoch();
+            case RESTORE, RECOVERY ->
+                zooKeeper.history.epoch() >= history.last().epoch();
             case STANDALONE, SEED, ONLY_VOTER, APART -> lineage.hasHadZooKeeper() || history.epoch() == 0;
         };
     }

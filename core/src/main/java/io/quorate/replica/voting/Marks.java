@@ -12,7 +12,6 @@ import io.quorate.replica.history.History;
 import io.quorate.replica.membership.Membership;
 import io.quorate.replica.peers.PeerReports;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -65,7 +64,8 @@ final class Marks {
         }
         Zxid end = end();
         // A standalone server has committed its whole log. Only a standalone ZooKeeper has txns in epoch 0.
-        if (marks.containsValue(Mark.ofStandalone(history.currentEpoch())) || (end.epoch() == 0 && !end.isEpochStart())) {
+        if (marks.containsValue(Mark.ofStandalone(history.currentEpoch()))
+                || (end.epoch() == 0 && !end.isEpochStart())) {
             marks.clear();
             marks.put(self, new Mark(end, 0));
         }

@@ -1,6 +1,5 @@
 package io.quorate.replica.voting;
 
-import java.util.List;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
@@ -8,6 +7,7 @@ import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.membership.Membership;
 import io.quorate.zab.quorum.EnsembleConfig;
+import java.util.List;
 
 /// Keeps the member lists of two histories apart. A list's version is a zxid, so it means nothing in another history,
 /// and the configuration files outlast the data.
@@ -68,16 +68,15 @@ public final class MemberLists {
         boolean changesNothing =
                 theirs != null && theirs.withVersion(version.value()).equals(membership.config());
         return (version.value() == firstVersion || changesNothing)
-                && (version.isEpochStart() || version.epoch() > notification.vote().peerEpoch())
+                && (version.isEpochStart()
+                        || version.epoch() > notification.vote().peerEpoch())
                 && speaksForQuorum;
     }
 
     /// A leader rejects a learner with a higher version than its own.
     public long versionForLeader() {
-        isVersionWithheld = right.reason() != Rejoin.NONE
-                || own.isEmpty()
-                || own.lineage().isNew()
-                || hidesVersion();
+        isVersionWithheld =
+                right.reason() != Rejoin.NONE || own.isEmpty() || own.lineage().isNew() || hidesVersion();
         return isVersionWithheld ? 0 : membership.config().version();
     }
 

@@ -101,8 +101,8 @@ final class OwnHistory {
     }
 
     /// Whether the history itself has this server as its only voter, and not just a file that an operator can edit.
-    /// Without reconfiguration, the record may be from before the ensemble grew. It then counts only for ZooKeeper's
-    /// data, and for a server that merely outweighs the others.
+    /// Without reconfiguration, the record may be from before the ensemble grew. It then counts only for
+    /// ZooKeeper's data, and for a server that merely outweighs the others.
     private boolean isAgreed() {
         EnsembleConfig config = membership.config();
         boolean outweighs = config.voterIds().stream().filter(config::mayLead).count() > 1;
@@ -145,7 +145,8 @@ final class OwnHistory {
             drawId();
         }
         if (isQuorumAlone()) {
-            reports.setLineage(lineage().withOrigin(lineage().isNew() ? lineage().origin() : Origin.ONLY_VOTER, epoch));
+            reports.setLineage(
+                    lineage().withOrigin(lineage().isNew() ? lineage().origin() : Origin.ONLY_VOTER, epoch));
         }
     }
 

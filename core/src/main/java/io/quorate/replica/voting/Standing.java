@@ -1,5 +1,6 @@
 package io.quorate.replica.voting;
 
+import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
@@ -24,7 +25,6 @@ import io.quorate.replica.voting.VotingState.Abstaining;
 import io.quorate.replica.voting.VotingState.Supporting;
 import io.quorate.replica.voting.VotingState.Voting;
 import io.quorate.session.LocalSessions;
-import io.quorate.model.Sentence;
 import io.quorate.zab.election.Election;
 import io.quorate.zab.quorum.Configurations;
 import java.util.List;
@@ -87,7 +87,8 @@ public final class Standing {
         this.election = election;
         this.clock = clock;
         this.outbox = outbox;
-        mayBeginByMajority = (recovered.mayStartEmpty() || recovered.declaredNew()) && !settings.guards().needsAllVotersFirst();
+        mayBeginByMajority = (recovered.mayStartEmpty() || recovered.declaredNew())
+                && !settings.guards().needsAllVotersFirst();
         marks = new Marks(self, recovered, history, membership, reports);
         right = new VotingRight(
                 recovered.mayVote() ? new Voting(recovered.declaredNew()) : new Abstaining(recovered.rejoin()),
@@ -96,7 +97,14 @@ public final class Standing {
         own = new OwnHistory(settings, recovered.readable(), history, membership, reports, marks, right, clock);
         answers = new Answers(membership);
         verdicts = new Verdicts(
-                own, answers, right, marks, membership, oracle, recovered.mayStartEmpty() || recovered.declaredNew(), mayBeginByMajority);
+                own,
+                answers,
+                right,
+                marks,
+                membership,
+                oracle,
+                recovered.mayStartEmpty() || recovered.declaredNew(),
+                mayBeginByMajority);
         memberLists = new MemberLists(own, answers, right, membership);
         announcer = new MarkAnnouncer(settings, marks, election, clock, outbox, this::updateReport);
         rollbacks = new Rollbacks(settings, marks, history, election, clock, outbox, announcer);
@@ -203,20 +211,25 @@ public final class Standing {
 
     private void onReport(ServerId from, @Nullable Answer sender, PeerReport theirs) {
         Progress progress = theirs.progress();
-        boolean isForeign = sender != null && (sender.isForeignTo(own.answer()) || sender.history().isGivenUp());
+        boolean isForeign = sender != null
+                && (sender.isForeignTo(own.answer()) || sender.history().isGivenUp());
         // The marks of a foreign history are of other servers with the same ids.
         announcer.onReport(from, isForeign && progress != null ? Progress.NONE : progress);
         if (sender == null) {
             return;
         }
-        if (!isForeign && own.lineage().id() == sender.lineage().id() && sender.lineage().hasHadZooKeeper()) {
+        if (!isForeign
+                && own.lineage().id() == sender.lineage().id()
+                && sender.lineage().hasHadZooKeeper()) {
             own.onZooKeeperHasCopy();
         }
         // A server that has its leader's history ignores its mark, because it lacks nothing.
         Progress.Mark mark = isForeign || progress == null || isServing ? Progress.Mark.NONE : progress.markOf(self);
         boolean hasLostTxns = marks.takeProofOfRollback(mark) && right.reason() == Rejoin.NONE && !right.isConfirmed();
         boolean hasData = membership.configurations().isVoter(from)
-                && (sender.history().isGivenUp() ? sender.history().written() : sender.history().hasTxns());
+                && (sender.history().isGivenUp()
+                        ? sender.history().written()
+                        : sender.history().hasTxns());
         if (isEmptyVoter() && (hasData || hasLostTxns)) {
             right.abstain(Rejoin.EMPTY);
             outbox.explain(Sentence.of("is empty, and %s has data: votes once it has a leader's history", from));
@@ -383,10 +396,13 @@ public final class Standing {
         if (announced == report) {
             return;
         }
-        if (!Objects.equals(announced.lineage(), report.lineage()) || announced.recoveredEpoch() != report.recoveredEpoch()) {
+        if (!Objects.equals(announced.lineage(), report.lineage())
+                || announced.recoveredEpoch() != report.recoveredEpoch()) {
             election.notifier().announceStateToObservers();
         }
-        if (!announced.with(false, null, null, announced.lineage()).equals(report.with(false, null, null, report.lineage()))) {
+        if (!announced
+                .with(false, null, null, announced.lineage())
+                .equals(report.with(false, null, null, report.lineage()))) {
             election.notifier().announceState();
         }
         announced = report;
@@ -409,13 +425,14 @@ public final class Standing {
         boolean votes = state() instanceof Voting;
         // Each server that hears of a recovery obeys it, so a recovery is reported only once it has served.
         long recoveredEpoch = votes && (isServing || !lineage.isNew()) ? lineage.recoveredEpoch() : 0;
-        List<ServerId> enrolled = votes && own.hasTxns() && !lineage.isNew()
-                ? membership.config().voterIds()
-                : List.of();
-        report = reports.own(state() instanceof Abstaining, recoveredEpoch, rollbacks.isEnabled() ? enrolled : List.of());
+        List<ServerId> enrolled =
+                votes && own.hasTxns() && !lineage.isNew() ? membership.config().voterIds() : List.of();
+        report = reports.own(
+                state() instanceof Abstaining, recoveredEpoch, rollbacks.isEnabled() ? enrolled : List.of());
         if (rollbacks.isEnabled()) {
             Answer answer = own.answer(verdicts.isDisputed());
-            report = report.with(right.reason() == Rejoin.OUTDATED, marks.toReport(), answer.history(), answer.lineage());
+            report = report.with(
+                    right.reason() == Rejoin.OUTDATED, marks.toReport(), answer.history(), answer.lineage());
         }
         election.notifier().setReport(report);
         election.notifier().setHidesConfigVersion(memberLists.hidesVersion());
@@ -423,6 +440,7 @@ public final class Standing {
 
     /// @param hasLeader whether this server is in the broadcast phase, so that a quorum evidently exists
     public Rejoining rejoining(boolean hasLeader) {
-        return reports.rejoining(right.reason(), right.reason() != Rejoin.NONE && state() instanceof Abstaining, hasLeader);
+        return reports.rejoining(
+                right.reason(), right.reason() != Rejoin.NONE && state() instanceof Abstaining, hasLeader);
     }
 }

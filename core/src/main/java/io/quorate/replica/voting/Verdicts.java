@@ -68,7 +68,9 @@ final class Verdicts {
         Answer self = own.answer();
         Electorate present = electorate(answers.votersWith(self, peer -> !peer.isAlone()));
         Answer offer = membership.configurations().isVoter(self.server()) ? present.offerTo(self) : null;
-        isChosen &= answers.voters(peer -> peer.answer().isUsed() && peer.answer().isForeignTo(self)).stream()
+        isChosen &= answers
+                .voters(peer -> peer.answer().isUsed() && peer.answer().isForeignTo(self))
+                .stream()
                 .allMatch(other -> other.history().isDamaged());
         if (offer != null) {
             right.limitTo(new Supporting(right.reason(), offer.asCandidate(), List.of()));
@@ -95,7 +97,10 @@ final class Verdicts {
                                 || membership.configurations().isIndispensable(other.server())
                                 || other.lineage().origin() == Origin.RECOVERY
                                 || (!marks.hasSynchronized()
-                                        && other.lineage().continues(self.lineage(), self.history().last()))))
+                                        && other.lineage()
+                                                .continues(
+                                                        self.lineage(),
+                                                        self.history().last()))))
                 .limit(1)
                 .toList();
     }
@@ -125,7 +130,8 @@ final class Verdicts {
             // The majority was not lost after all. The recovery would overrule it in its next election.
             own.setApart();
         }
-        return waiting(new Impasse.Side(Answers.serversOf(side), served.history().holding()), List.of(own.answer(true)));
+        return waiting(
+                new Impasse.Side(Answers.serversOf(side), served.history().holding()), List.of(own.answer(true)));
     }
 
     /// Each epoch of a history was accepted by a quorum, so some server of every quorum knows it. Only an epoch from
@@ -198,7 +204,10 @@ final class Verdicts {
         }
         List<Answer> side = new ArrayList<>(answers.sideOf(leader));
         side.add(self);
-        return waiting(new Impasse.Side(Answers.serversOf(side), own.answer(true).history().holding()), apart);
+        return waiting(
+                new Impasse.Side(
+                        Answers.serversOf(side), own.answer(true).history().holding()),
+                apart);
     }
 
     void onSynchronized() {

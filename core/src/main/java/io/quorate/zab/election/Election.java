@@ -371,7 +371,8 @@ public final class Election {
     /// A server that has just begun to support a history has started a new round, and has forgotten this server's vote.
     private void answerSupporter(ServerId from, ElectionNotification notification) {
         HistorySummary theirs = notification.report().history();
-        if (theirs != null && !theirs.votes()
+        if (theirs != null
+                && !theirs.votes()
                 && notification.vote().leader().equals(NO_CANDIDATE)
                 && notification.state() == ServerState.LOOKING
                 && proposal.leader().equals(self)

@@ -122,8 +122,17 @@ final class TaggedFieldsTest {
     void notificationsCarryTheirFields() {
         var vote = new Vote(new ServerId(3), Zxid.of(2, 5), 1, 2);
         var plain = new ElectionNotification(ServerState.FOLLOWING, vote, 2, "version=0");
-        var history = new HistorySummary(HistorySummary.Condition.INCOMPLETE, 2, Zxid.of(2, 5), Zxid.of(2, 8), false, true, 9, new Holding(Zxid.of(2, 4), 10, 11));
-        var lineage = new Lineage(6, Lineage.Origin.RECOVERY, 4, true, new Lineage.Ancestry(List.of(7L, 0L), Zxid.of(1, 5), 2, 1));
+        var history = new HistorySummary(
+                HistorySummary.Condition.INCOMPLETE,
+                2,
+                Zxid.of(2, 5),
+                Zxid.of(2, 8),
+                false,
+                true,
+                9,
+                new Holding(Zxid.of(2, 4), 10, 11));
+        var lineage = new Lineage(
+                6, Lineage.Origin.RECOVERY, 4, true, new Lineage.Ancestry(List.of(7L, 0L), Zxid.of(1, 5), 2, 1));
         var full = new ElectionNotification(
                 ServerState.FOLLOWING,
                 vote,

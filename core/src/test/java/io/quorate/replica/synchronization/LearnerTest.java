@@ -2,8 +2,8 @@ package io.quorate.replica.synchronization;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.protocol.peer.Lineage;
 import io.quorate.model.ServerId;
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.protocol.peer.PeerCapabilities.Feature;
 import io.quorate.protocol.peer.PeerMessage;

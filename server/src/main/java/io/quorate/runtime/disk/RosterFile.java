@@ -1,19 +1,17 @@
 package io.quorate.runtime.disk;
 
-import org.jspecify.annotations.Nullable;
-import java.util.ArrayList;
-import java.util.List;
+import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.Lineage;
-import io.quorate.model.ServerId;
 import io.quorate.replica.Roster;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.ChecksummedFile;
 import io.quorate.storage.directory.RejoinFiles;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,7 +47,8 @@ public record RosterFile(ChecksummedFile file) {
     }
 
     /// Like {@link #write}, but survives a failure if the history is still the same. A backup or a ZooKeeper
-    /// member changes the roster, and must not stop a server whose `dataDir` is full. The other servers report these
+    /// member changes the roster, and must not stop a server whose `dataDir` is full. The other servers report
+    these
     /// facts again.
     public void update(Roster roster) {
         try {

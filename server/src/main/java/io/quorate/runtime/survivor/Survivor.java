@@ -1,16 +1,15 @@
 package io.quorate.runtime.survivor;
 
-import io.quorate.replica.voting.Answer;
-import java.util.ArrayList;
 import io.quorate.model.Invariant;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.peer.Lineage;
 import io.quorate.protocol.peer.HistorySummary;
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.replica.Roster;
+import io.quorate.replica.voting.Answer;
 import io.quorate.runtime.disk.ForkFile;
 import io.quorate.runtime.disk.ReadableHistory;
 import io.quorate.runtime.disk.RosterFile;
@@ -32,8 +31,8 @@ import io.quorate.tree.TtlForms;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 

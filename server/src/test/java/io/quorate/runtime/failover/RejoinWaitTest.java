@@ -2,8 +2,6 @@ package io.quorate.runtime.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.protocol.peer.Holding;
-import io.quorate.protocol.peer.Lineage;
 import io.quorate.CapturedLog;
 import io.quorate.Loopback;
 import io.quorate.Opened;
@@ -12,6 +10,8 @@ import io.quorate.harness.Ports;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.HistorySummary;
+import io.quorate.protocol.peer.Holding;
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Impasse;
@@ -146,7 +146,9 @@ final class RejoinWaitTest {
                 Zxid.ZERO,
                 Zxid.ZERO,
                 kind != 'r',
-                true, 0, Holding.upTo(Zxid.ZERO));
+                true,
+                0,
+                Holding.upTo(Zxid.ZERO));
         return new PeerReport(kind == 'r', 0, 0, 0, List.of()).with(false, null, history, Lineage.shared(1));
     }
 }

@@ -3,19 +3,19 @@ package io.quorate.runtime.survivor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.runtime.disk.RosterFile;
-import io.quorate.protocol.peer.Lineage;
 import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.protocol.txn.Txn;
 import io.quorate.protocol.txn.TxnCodec;
 import io.quorate.protocol.txn.TxnHeader;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.Roster;
+import io.quorate.runtime.disk.RosterFile;
 import io.quorate.runtime.disk.StorageWork;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.RecoveryMarker;
@@ -31,7 +31,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -85,7 +84,8 @@ final class SurvivorTest {
 
     private void recover() {
         try (Survivor survivor = open()) {
-            survivor.recover(survivor.nextEpoch(SELF, 0), new Survivor.Ensemble(SELF, twoVoters(), 0, List.of()), 0, () -> {});
+            survivor.recover(
+                    survivor.nextEpoch(SELF, 0), new Survivor.Ensemble(SELF, twoVoters(), 0, List.of()), 0, () -> {});
         }
     }
 

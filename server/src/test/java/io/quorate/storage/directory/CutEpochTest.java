@@ -5,22 +5,18 @@ import static io.quorate.storage.directory.EpochFiles.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.peer.Lineage;
-import io.quorate.model.ServerId;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.Roster;
 import java.util.Arrays;
-import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// An epoch file that is cut short within its number looks like a file that ZooKeeper has written.
 class CutEpochTest {
-    private static final Effect.SaveRoster SAVE_ROSTER =
-            new Effect.SaveRoster(Roster.of(Lineage.shared(1234)));
+    private static final Effect.SaveRoster SAVE_ROSTER = new Effect.SaveRoster(Roster.of(Lineage.shared(1234)));
 
     private final MemoryDirectory server = new MemoryDirectory();
 

@@ -3,9 +3,9 @@ package io.quorate.storage.directory;
 import static io.quorate.storage.directory.MemoryDirectory.FILES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.protocol.peer.Lineage;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.protocol.peer.Progress;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Recovered;
@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// The files with which a server notices an older copy, and keeps lost writes.

@@ -4,9 +4,9 @@ import static io.quorate.storage.directory.TestTrees.treeUpTo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.quorate.protocol.peer.Lineage;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
@@ -34,8 +34,12 @@ class SetAsideTest {
     private static final Path DATA = Path.of("/data/version-2");
     private static final Path LOGS = Path.of("/logs/version-2");
     private static final Path NEWEST_LOG = LOGS.resolve("log.100000004");
-    private static final Roster ROSTER =
-            new Roster(new Lineage(1234, Lineage.Origin.RECOVERY, 8, true, new Lineage.Ancestry(List.of(5L, 0L), Zxid.of(1, 2), 7, 3)), Map.of(new ServerId(3), 1L << 33), 0, 0);
+    private static final Roster ROSTER = new Roster(
+            new Lineage(
+                    1234, Lineage.Origin.RECOVERY, 8, true, new Lineage.Ancestry(List.of(5L, 0L), Zxid.of(1, 2), 7, 3)),
+            Map.of(new ServerId(3), 1L << 33),
+            0,
+            0);
 
     private FaultyDisk disk = new FaultyDisk();
     private StorageSettings settings = MemoryDirectory.settings(true, false);

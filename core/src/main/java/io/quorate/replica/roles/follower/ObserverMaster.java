@@ -15,12 +15,12 @@ import io.quorate.replica.clients.RequestPipeline;
 import io.quorate.replica.context.ServerContext;
 import io.quorate.replica.history.History;
 import io.quorate.replica.membership.Membership;
-import io.quorate.replica.voting.Standing;
 import io.quorate.replica.step.Outbox;
 import io.quorate.replica.step.ReplicaClock;
 import io.quorate.replica.synchronization.ConnectedLearners;
 import io.quorate.replica.synchronization.Learner;
 import io.quorate.replica.synchronization.LearnerSynchronizer;
+import io.quorate.replica.voting.Standing;
 import io.quorate.zab.timer.Timeout;
 import io.quorate.zab.timer.Timer;
 import java.util.HashMap;
@@ -141,8 +141,8 @@ public final class ObserverMaster {
             observers.reject(observer, info.server(), "it is a follower, and an observer master serves only observers");
         } else if (observers.identify(observer, info)) {
             observer.setStage(Learner.Stage.EPOCH_PROPOSED);
-            observer.send(
-                    observer.leaderInfo(epoch, leader.capabilities(0), standing.report().lineage()));
+            observer.send(observer.leaderInfo(
+                    epoch, leader.capabilities(0), standing.report().lineage()));
         }
     }
 

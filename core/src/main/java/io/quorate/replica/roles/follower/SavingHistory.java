@@ -1,10 +1,10 @@
 package io.quorate.replica.roles.follower;
 
-import io.quorate.replica.voting.VotingState;
 import io.quorate.model.Sentence;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Event;
+import io.quorate.replica.voting.VotingState;
 
 /// Makes the leader's history durable, and then its epoch. Acknowledges NEWLEADER, and waits for UPTODATE.
 final class SavingHistory extends LoggingPhase {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The power fails in each disk operation with which a server begins or takes a new history. The same quorum must finish.
+/// The power fails in each disk operation with which a server begins or takes a new history.
 final class InterruptedForkScenarioTest {
 
     /// The long check tries every operation.

@@ -46,10 +46,9 @@ public record RosterFile(ChecksummedFile file) {
         return Content.NONE;
     }
 
-    /// Like {@link #write}, but survives a failure if the history is still the same. A backup or a ZooKeeper
-    /// member changes the roster, and must not stop a server whose `dataDir` is full. The other servers report
-    these
-    /// facts again.
+    /// Like {@link #write}, but survives a failure if the history is still the same. A backup or a ZooKeeper member
+    /// changes the roster, and must not stop a server whose `dataDir` is full. The other servers report these facts
+    /// again.
     public void update(Roster roster) {
         try {
             write(roster);

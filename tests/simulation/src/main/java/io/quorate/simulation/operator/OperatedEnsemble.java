@@ -273,7 +273,8 @@ final class OperatedEnsemble {
     private boolean hasTakenEffect(Site.Advice advice) {
         members.all().forEach(this::start);
         return serveWithin(
-                PATIENCE_MILLIS, advice instanceof Site.Advice.Rejoin(List<Integer> servers) ? servers : members.voters());
+                PATIENCE_MILLIS,
+                advice instanceof Site.Advice.Rejoin(List<Integer> servers) ? servers : members.voters());
     }
 
     /// ZooKeeper gives no advice. But this release must join an intact majority, whatever that majority runs.

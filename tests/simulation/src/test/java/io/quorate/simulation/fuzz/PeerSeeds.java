@@ -35,8 +35,8 @@ final class PeerSeeds {
 
     private static final PeerCapabilities ALL =
             new PeerCapabilities(Set.of(PeerCapabilities.Feature.values()), 1 << 20, 800, 1000);
-    private static final PeerReport REPORT =
-            new PeerReport(true, 1, 3, 4, List.of(new ServerId(2))).with(false, null, null, Lineage.begin(Lineage.Origin.RESTORE, 1000, 7));
+    private static final PeerReport REPORT = new PeerReport(true, 1, 3, 4, List.of(new ServerId(2)))
+            .with(false, null, null, Lineage.begin(Lineage.Origin.RESTORE, 1000, 7));
 
     private PeerSeeds() {}
 

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 /// I-DURABLE: three voters grow to five. Server 2 is elected by old voters that have not activated the change, while
 /// the leader commits a txn with the new voters alone.
 final class CommittedChangeScenarioTest {
-    private final Scenario scenario = Scenario.of(3, settings -> settings.membership = new Membership(true, 0, 2, false, 0));
+    private final Scenario scenario =
+            Scenario.of(3, settings -> settings.membership = new Membership(true, 0, 2, false, 0));
 
     /// The first notification of each server that names server 3 as the leader.
     private final Map<Integer, Event.NotificationReceived> outdated = new TreeMap<>();
@@ -74,7 +75,8 @@ final class CommittedChangeScenarioTest {
                         && moment instanceof Event.FromLeader(var _, var packet)
                         && (packet instanceof PeerMessage.CommitAndActivate
                                 || packet instanceof PeerMessage.Commit
-                                || (packet instanceof PeerMessage.Proposal(var txn) && txn.zxid().value() > last)));
+                                || (packet instanceof PeerMessage.Proposal(var txn)
+                                        && txn.zxid().value() > last)));
         scenario.drop(
                 server,
                 moment -> !deliversOutdated
@@ -87,7 +89,9 @@ final class CommittedChangeScenarioTest {
     /// Server 4 helps to choose the epoch, but never accepts it.
     private void electServerTwo() {
         scenario.drop(
-                4, moment -> moment instanceof Event.FromLeader(var _, PeerMessage.LeaderInfo info) && info.newEpoch() > 1);
+                4,
+                moment ->
+                        moment instanceof Event.FromLeader(var _, PeerMessage.LeaderInfo info) && info.newEpoch() > 1);
         scenario.drop(2, Match.handles(Event.LinkLost.class).and(_ -> caughtUp.contains(4)));
         Match.Latch promise = scenario.watch(2, Match.receives(PeerMessage.AckEpoch.class));
         List.of(1, 2, 4).forEach(server -> scenario.faults().breakLinks(server, 3, server));

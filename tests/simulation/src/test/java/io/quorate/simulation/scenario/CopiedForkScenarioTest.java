@@ -6,7 +6,6 @@ import io.quorate.model.Zxid;
 import io.quorate.simulation.operator.Members;
 import io.quorate.simulation.operator.Site.Advice;
 import io.quorate.simulation.operator.Software;
-import io.quorate.storage.directory.DataDirectory;
 import io.quorate.tree.Tree;
 import java.nio.file.Path;
 import java.util.ArrayList;

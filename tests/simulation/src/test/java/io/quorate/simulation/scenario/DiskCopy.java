@@ -1,7 +1,5 @@
 package io.quorate.simulation.scenario;
 
-import io.quorate.runtime.disk.RosterFile;
-import io.quorate.replica.Roster;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.model.StoredStat;
@@ -9,6 +7,8 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.snapshot.ZnodeImage;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Recovered;
+import io.quorate.replica.Roster;
+import io.quorate.runtime.disk.RosterFile;
 import io.quorate.runtime.disk.StorageWork;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;

@@ -176,7 +176,6 @@ final class HealingScenarioTest {
         assertThat(operator.reconfigureAsync(null, 4).await().error()).isEqualTo(ErrorCode.OK);
         scenario.awaitServing(1);
         scenario.pass(5);
-
     }
 
     /// Server 2 has the newest history. But if server 3 committed its removal, a recovery on it would be ignored.

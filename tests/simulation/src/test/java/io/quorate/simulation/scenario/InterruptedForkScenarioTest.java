@@ -3,16 +3,10 @@ package io.quorate.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.peer.PeerMessage;
-import io.quorate.replica.Event;
-import io.quorate.replica.GuardSettings;
-import io.quorate.simulation.operator.Site.Advice;
 import io.quorate.simulation.operator.Software;
-import io.quorate.simulation.world.Membership;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

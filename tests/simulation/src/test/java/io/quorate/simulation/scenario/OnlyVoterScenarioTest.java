@@ -1,11 +1,11 @@
 package io.quorate.simulation.scenario;
 
-import io.quorate.simulation.operator.Site.Advice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.runtime.survivor.RecoveredMembers;
 import io.quorate.simulation.operator.Members;
+import io.quorate.simulation.operator.Site.Advice;
 import io.quorate.simulation.world.Machine;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
@@ -32,8 +32,7 @@ final class OnlyVoterScenarioTest {
         assertThat(ensemble.site.reconfigure(1, ForkedEnsemble.THREE)).isTrue();
 
         assertThat(List.of(1, 2, 3))
-                .noneMatch(
-                        server -> ensemble.site.lineageOf(server).isNew());
+                .noneMatch(server -> ensemble.site.lineageOf(server).isNew());
         ensemble.stop(1);
         ensemble.assertServe(Set.of(1), 2, 3);
     }

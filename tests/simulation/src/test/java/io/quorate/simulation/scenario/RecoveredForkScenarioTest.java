@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.model.Zxid;
 import io.quorate.runtime.survivor.RestoredDirectory;
 import io.quorate.simulation.operator.Members;
-import io.quorate.simulation.operator.Site.Advice;
 import io.quorate.tree.Tree;
 import java.util.List;
 import java.util.Set;
@@ -116,7 +115,8 @@ final class RecoveredForkScenarioTest {
         ensemble.stop(2, 3);
 
         ensemble.assertServe(Set.of(1), 2, 3);
-        assertThat(ensemble.site.scenario().disk(3).roster().lineage().recoveredEpoch()).isZero();
+        assertThat(ensemble.site.scenario().disk(3).roster().lineage().recoveredEpoch())
+                .isZero();
     }
 
     @ParameterizedTest

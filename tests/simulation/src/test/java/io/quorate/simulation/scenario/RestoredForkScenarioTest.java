@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.simulation.operator.Site.Advice;
 import io.quorate.simulation.operator.Software;
-import io.quorate.storage.directory.DataDirectory;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntConsumer;

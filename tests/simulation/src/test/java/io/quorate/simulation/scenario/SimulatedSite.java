@@ -1,12 +1,12 @@
 package io.quorate.simulation.scenario;
 
-import io.quorate.protocol.peer.Lineage;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
 import io.quorate.replica.FailoverSettings;
@@ -279,8 +279,9 @@ final class SimulatedSite implements Site {
             case DAMAGED_FILES, NO_HISTORY ->
                 new Advice.Recover(List.of((int) impasse.survivor().value()));
             case DIFFERENT_HISTORIES ->
-                new Advice.KeepOneSide(
-                        impasse.sides().stream().map(side -> idsOf(side.servers())).toList());
+                new Advice.KeepOneSide(impasse.sides().stream()
+                        .map(side -> idsOf(side.servers()))
+                        .toList());
             case OTHER_HISTORY -> new Advice.Rejoin(idsOf(impasse.servers()));
             // The operator starts all voters, and ends each recovery, before asking.
             case ABSENT_VOTERS, SERVES_ALONE, WRONG_TREE -> null;

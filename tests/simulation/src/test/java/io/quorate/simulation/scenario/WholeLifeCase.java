@@ -158,10 +158,7 @@ final class WholeLifeCase {
 
     private Impasse followAdvice() {
         // The end of an earlier connection may be noticed late. A server then counts as absent until its next vote.
-        holdsWithin(
-                60_000,
-                () -> impasses.size() == started.size()
-                        && advice().size() == 1);
+        holdsWithin(60_000, () -> impasses.size() == started.size() && advice().size() == 1);
         assertThat(impasses.keySet()).as("the servers that say why they wait").hasSameElementsAs(started);
         assertThat(advice()).as("their advice").hasSize(1);
         Impasse impasse = impasses.values().iterator().next();
@@ -192,12 +189,17 @@ final class WholeLifeCase {
     /// What each side holds may be reported later to some servers.
     private Set<List<Object>> advice() {
         return impasses.values().stream()
-                .map(one -> List.of(one.cause(), one.servers(), one.sides().isEmpty() ? one : one.sides().size()))
+                .map(one -> List.of(
+                        one.cause(),
+                        one.servers(),
+                        one.sides().isEmpty() ? one : one.sides().size()))
                 .collect(Collectors.toSet());
     }
 
     private void rejoin(Impasse impasse) {
-        int choices = impasse.cause() == Impasse.Cause.OTHER_HISTORY ? 1 : impasse.sides().size();
+        int choices = impasse.cause() == Impasse.Cause.OTHER_HISTORY
+                ? 1
+                : impasse.sides().size();
         List<ServerId> kept = impasse.sides().get(random.nextInt(choices)).servers();
         Set<String> znodes = znodesOf(scenario.tree((int) kept.getFirst().value()));
         impasse.servers().stream()
@@ -225,8 +227,15 @@ final class WholeLifeCase {
                     .mapToLong(other -> scenario.status(other).epoch())
                     .max()
                     .orElse(0);
-            var ensemble =
-                    new Survivor.Ensemble(new ServerId(server), scenario.world().config(), seen, started.stream().filter(scenario::isUp).map(other -> scenario.disk(other).roster().lineage().id()).toList());
+            var ensemble = new Survivor.Ensemble(
+                    new ServerId(server),
+                    scenario.world().config(),
+                    seen,
+                    started.stream()
+                            .filter(scenario::isUp)
+                            .map(other ->
+                                    scenario.disk(other).roster().lineage().id())
+                            .toList());
             survivor.recover(survivor.nextEpoch(ensemble.self(), seen), ensemble, 0, () -> {});
             return survivor.history().tree();
         }

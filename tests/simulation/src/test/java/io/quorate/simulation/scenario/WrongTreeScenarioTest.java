@@ -1,11 +1,11 @@
 package io.quorate.simulation.scenario;
 
-import io.quorate.replica.Roster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.StoredStat;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Impasse;
+import io.quorate.replica.Roster;
 import io.quorate.tree.Tree;
 import org.junit.jupiter.api.Test;
 

@@ -61,9 +61,9 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "Too many voters of {{ or $labels.ensemble $labels.job }} have lost their data"
+          summary: "Too many voters of {{ or $labels.ensemble $labels.job }} are empty or rejoining"
           description: >-
-            The voters that still have their data are no quorum. Bring back a lost disk, or run quorate recover on the
+            The voters with data are no quorum. Start all voters, bring back a lost disk, or run quorate recover on the
             survivor with the newest history.
           runbook: docs/troubleshooting.md#the-majority-is-lost
 
@@ -106,9 +106,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "A server of {{ or $labels.ensemble $labels.job }} has lost its data and has not caught up"
+          summary: "A server of {{ or $labels.ensemble $labels.job }} has not joined the ensemble"
           description: >-
-            It does not vote until it has the data of the leader. Keep the other servers running, and read its log.
+            It does not vote until it has the data of the leader. Keep the other servers running. If it waits with
+            another history, quorate status names the command that ends the wait.
           runbook: docs/troubleshooting.md#a-disk-is-lost
 
       # ZooKeeper has this metric too, but no conditions.

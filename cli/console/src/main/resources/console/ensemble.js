@@ -7,7 +7,7 @@ import { duration, number } from './format.js';
 import { refreshAll } from './live.js';
 import { ensemble as state, isActive, isSilent, isSlow, refresh as refreshState } from './status.js';
 import { table } from './table.js';
-import { t } from './words.js';
+import { sentences, t, tell } from './words.js';
 
 /// Requests of a moment: a server that is behind by less is up to date.
 const USUAL_LAG = 1000n;
@@ -69,6 +69,29 @@ const leaderButton = (server, draw) => (state().changes && isActive(state()) && 
   <button class="lead" ?disabled=${successor !== null} aria-label=${t('Make leader: server {server}', { server: server.id })}
     @click=${() => makeLeader(server.id, draw)}>${t('Make leader')}</button>` : '');
 
+/// The id of the server that was asked to rejoin, until the answer arrives.
+let rejoiner = null;
+
+async function rejoin(id, draw) {
+  const question = t('Let server {server} give up its data, and join the others? Its files are kept as replaced-*.', { server: id });
+  if (!confirm(sentences([tell(state().rejoin.holdings), question]))) {
+    return;
+  }
+  rejoiner = id;
+  draw();
+  try {
+    await request('POST', 'rejoin', { server: id });
+    await Promise.all([refreshState(), refreshAll(events)]);
+  } finally {
+    rejoiner = null;
+    draw();
+  }
+}
+
+const rejoinButton = (server, draw) => (state().changes && state().rejoin?.servers.includes(server.id) ? html`
+  <button class="rejoin" ?disabled=${rejoiner !== null} aria-label=${t('Rejoin: server {server}', { server: server.id })}
+    @click=${() => rejoin(server.id, draw)}>${t('Rejoin')}</button>` : '');
+
 function newest(all) {
   const known = all.filter((server) => server.zxid && isKnown(server)).map((server) => BigInt(server.zxid));
   return known.reduce((a, b) => (a > b ? a : b), 0n);
@@ -126,7 +149,7 @@ const isRemoved = () => state().servers.length > 0 && !state().servers.some((ser
 
 const columns = (draw) => [
   { title: t('server'), cell: (server) => server.id },
-  { title: t('role'), type: 'role', cell: (server) => html`${role(server)} ${leaderButton(server, draw)}` },
+  { title: t('role'), type: 'role', cell: (server) => html`${role(server)} ${leaderButton(server, draw)}${rejoinButton(server, draw)}` },
   { title: t('state'), cell: health },
   { title: t('client address'), cell: (server) => html`<code>${clientAddress(server)}</code>` },
   { title: t('last txn'), cell: (server) => html`<code>${server.zxid ?? ''}</code>` },

@@ -18,5 +18,11 @@ export function explain(error) {
   if (error.failure === 'LEADER_NOT_CHANGED') {
     return t('Cannot change the leader: {reason}.', { reason: t(error.values.reason) });
   }
+  if (error.failure === 'NOT_WAITING') {
+    return t('Server {server} does not wait for this command.', error.values);
+  }
+  if (error.failure === 'REJOIN_ELSEWHERE') {
+    return t('This console cannot act for server {server}. Run quorate rejoin {server}.', error.values);
+  }
   return translated(error.message);
 }

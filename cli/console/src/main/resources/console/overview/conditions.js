@@ -31,7 +31,7 @@ export function conditions(state) {
   return [...merged.values()].sort((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));
 }
 
-const COMMAND = /\b(quorate [a-z]+(?: undo CLIENT| --[a-z-]+)*)/;
+const COMMAND = /\b(quorate [a-z]+(?: undo CLIENT| --[a-z-]+| \d+)*)/;
 
 const withCode = (sentence) => tell(sentence).split(COMMAND).map((part, i) => (i % 2 ? html`<code>${part}</code>` : part));
 

@@ -102,10 +102,10 @@ export const CONDITIONS = {
   '%s of %s voters can be reached': '%2$s 台投票服务器中有 %1$s 台可达',
   'This server has no leader, so clients can only read: %s.': '该服务器没有 leader，客户端只能读取：%s。',
   'This server has no leader and serves no clients: %s.': '该服务器没有 leader，无法提供服务：%s。',
-  'Too many voters have lost their data: see docs/troubleshooting.md#the-majority-is-lost.':
-    '丢失数据的投票服务器过多：请参见 docs/troubleshooting.zh-CN.md。',
-  'The ensemble has another history. Start its voters, and do not recover: this server joins when they have a leader that lists it as a voter.':
-    '集群使用的是另一份历史。请启动集群的投票服务器，不要执行恢复：集群选出 leader 并将该服务器列为投票服务器后，它会自动加入。',
+  'Too many voters are empty or rejoining. Start all voters. If data is lost, see docs/troubleshooting.md#the-majority-is-lost.':
+    '没有数据或正在重新加入的投票服务器过多。请启动所有投票服务器。如果数据已丢失，请参见 docs/troubleshooting.zh-CN.md。',
+  'This server has given up its history. Start the other voters, and do not recover: this server joins when they have a leader that lists it as a voter.':
+    '该服务器已放弃自己的历史。请启动其他投票服务器，不要执行恢复：它们选出 leader 并将该服务器列为投票服务器后，它会自动加入。',
   'Read this server\'s log: it says what the server waits for. Check that the quorum ports can be reached.':
     '查看该服务器的日志，了解它在等待什么。确认集群通信端口可达。',
   'Start the missing servers. If they run, wait a moment, and then check the network. If they cannot return, see docs/troubleshooting.md#the-majority-is-lost.':
@@ -151,26 +151,38 @@ export const CONDITIONS = {
     '用 quorate clients 找出 watch 最多的客户端并重启它，或调大 ZK_SERVER_HEAP。',
   '%s, which is %s of the memory limit of %s': '%1$s，为内存上限（%3$s）的 %2$s',
 
-  'No leader can be elected: without the voters that have lost their data (%s), there is no quorum.':
-    '无法选出 leader：除去丢失数据的投票服务器（%s）后，达不到多数派。',
-  'Bring their data directories back. If they are lost for good, stop the server with the newest data and run quorate recover there.':
-    '恢复它们的数据目录。如果已永久丢失，请停止数据最新的服务器，并在该服务器上运行 quorate recover。',
+  'No leader can be elected: without the voters that are empty or rejoining (%s), there is no quorum.':
+    '无法选出 leader：除去没有数据或正在重新加入的投票服务器（%s）后，达不到多数派。',
+  'Start all voters, and bring back any data directories that are missing. If they are lost for good, stop the server with the newest data and run quorate recover there.':
+    '启动所有投票服务器，并恢复缺失的数据目录。如果已永久丢失，请停止数据最新的服务器，并在该服务器上运行 quorate recover。',
   'The ensemble waits for all its voters, because those that run have no data. That is normal at the first start. Start the missing voters (%s). Only if they will never run, %s':
     '正在运行的投票服务器都没有数据，所以集群要等全部投票服务器到齐。首次启动时这是正常现象。请启动缺席的投票服务器（%s）。只有确定它们不会再运行时，才需要%s',
   'Start the missing voters (%s): they may have writes that the others lack. If they are lost for good, %s':
     '启动缺席的投票服务器（%s）：它们可能持有其他服务器没有的写入。如果已永久丢失，请%s',
-  'Servers %s have writes of different histories. Stop the server whose data you need, run quorate recover ZOO_CFG --keep-members there, and start it. The other histories are kept aside, and are no longer served.':
-    '服务器 %s 的写入属于不同的历史。请停止持有所需数据的服务器，在其上运行 quorate recover ZOO_CFG --keep-members，然后启动它。其他历史的文件会保留，但不再对外提供。',
+  'server %s':
+    '服务器 %s',
+  'servers %s':
+    '服务器 %s',
+  'The served data, on %s: %s.':
+    '正在提供服务的数据（%s）：%s。',
+  'The data that waits on %s: %s.':
+    '等待中的数据（%s）：%s。',
+  'txns up to zxid %s':
+    '事务到 zxid %s',
+  '%s znodes, last write at zxid %s':
+    '%s 个 znode，最后一次写入为 zxid %s',
+  '%s znodes, last write at %s (zxid %s)':
+    '%s 个 znode，最后一次写入于 %s（zxid %s）',
+  'To keep the data of %s, run %s.':
+    '要保留服务器 %s 的数据，请运行 %s。',
   'The newest data is in damaged files. To go on from what can be read, %s':
     '最新的数据位于损坏的文件中。要从仍可读取的部分继续，请%s',
-  'Servers that have acknowledged writes without the ensemble do not join it: %s.':
-    '以下服务器曾脱离集群确认过写入，因此不会加入集群：%s。',
-  'Server %s was recovered, and serves as the only voter. To let the other servers join, put its zoo.cfg.before-recovery-EPOCH back as zoo.cfg, and restart it.':
-    '服务器 %s 已执行恢复，正作为唯一的投票服务器提供服务。要让其他服务器加入，请将它的 zoo.cfg.before-recovery-EPOCH 还原为 zoo.cfg，然后重启它。',
-  'Server %s serves as the only voter, with all writes of this server and later ones. To add this server again, stop it, move its version-2 aside in dataDir and dataLogDir, start it, and run reconfig -add. To go on without the later writes, stop server %s.':
-    '服务器 %s 正作为唯一的投票服务器提供服务，它拥有本服务器的全部写入以及更晚的写入。要重新加入本服务器，请停止本服务器，移走其 dataDir 和 dataLogDir 中的 version-2，启动后执行 reconfig -add。要放弃更晚的写入并继续，请停止服务器 %s。',
-  "Choose which data to keep. To keep the ensemble's data, stop the waiting servers (%s), move their version-2 aside in dataDir and dataLogDir, and start them with the ensemble's configuration. To keep the data of a waiting voter, do that on all other servers.":
-    '请选择保留哪份数据。要保留集群的数据，请停止等待中的服务器（%s），移走其 dataDir 和 dataLogDir 中的 version-2，然后用集群的配置启动。要保留某台等待中的投票服务器的数据，请对其余所有服务器执行同样的操作。',
+  'Servers with writes of another history wait, and serve no clients: %s.':
+    '以下服务器持有另一份历史的写入，正在等待，不提供服务：%s。',
+  "Server %s serves as the only voter. To let the other servers join, put the ensemble's server.N lines back into its zoo.cfg, and restart it. After quorate recover, they are in its zoo.cfg.before-recovery-EPOCH.":
+    '服务器 %s 正作为唯一的投票服务器提供服务。要让其他服务器加入，请把集群的 server.N 各行写回它的 zoo.cfg，然后重启它。执行过 quorate recover 时，这些行在它的 zoo.cfg.before-recovery-EPOCH 中。',
+  '%s To keep the data that is served, run %s. To keep the data of a waiting server instead, stop it and all serving servers but one, run quorate recover ZOO_CFG on it, and follow the printed steps.':
+    '%s要保留正在提供服务的数据，请运行 %s。如果要改为保留某台等待中的服务器的数据，请停止它，并让正在提供服务的服务器只剩一台运行，然后在等待的那台上运行 quorate recover ZOO_CFG，按输出的步骤操作。',
   "This server's znodes differ from its last leader's, so it does not lead. Start the other voters. To let it lead with what its files contain, restart it.":
     '本服务器的 znode 与上一任 leader 不一致，因此不担任 leader。请启动其他投票服务器。要让它以文件中的数据担任 leader，请重启它。',
   'No voter has a history with which it may lead. If an observer has the data, stop it, and run quorate recover ZOO_CFG there. Otherwise bring the data directories back, or %s':
@@ -179,12 +191,15 @@ export const CONDITIONS = {
     '停止服务器 %s，在其上运行 quorate recover ZOO_CFG --keep-members --allow-empty，然后启动它。此后集群中没有任何 znode。',
   'stop server %s, run quorate recover ZOO_CFG --keep-members there, and start it. Writes after zxid %s are then lost.':
     '停止服务器 %s，在其上运行 quorate recover ZOO_CFG --keep-members，然后启动它。zxid %s 之后的写入将丢失。',
-  'This server has lost its data, and is rejoining.': '该服务器丢失了数据，正在重新加入集群。',
+  'This server is new or has lost its data, and is rejoining.':
+    '该服务器是新服务器或丢失了数据，正在加入集群。',
   'This server has damaged files, and is rejoining.': '该服务器有文件损坏，正在重新加入集群。',
   'This server has a history that the ensemble has abandoned, and is rejoining.': '该服务器的历史已被集群放弃，正在重新加入集群。',
   'This server was started on an older copy of its data, and is rejoining.': '该服务器使用了较旧的数据副本启动，正在重新加入集群。',
-  'Server %s has lost its data, and is rejoining.': '服务器 %s 丢失了数据，正在重新加入集群。',
-  'Servers %s have lost their data, and are rejoining.': '服务器 %s 丢失了数据，正在重新加入集群。',
+  "Server %s is rejoining: it waits for the leader's data.":
+    '服务器 %s 正在加入集群，等待 leader 的数据。',
+  "Servers %s are rejoining: they wait for the leader's data.":
+    '服务器 %s 正在加入集群，等待 leader 的数据。',
   'Keep the other voters running. A rejoining server does not vote until they have a leader and it has that leader\'s data.':
     '保持其他投票服务器运行。在它们选出 leader、且重新加入的服务器取得 leader 的数据之前，该服务器不参与投票。',
 };

@@ -91,6 +91,13 @@ export const CHINESE = {
   'behind, in an earlier epoch': '落后，仍在较早的 epoch',
 
   // Changing the leader.
+  Rejoin: '重新加入',
+  'Rejoin: server {server}': '重新加入：服务器 {server}',
+  'Let server {server} give up its data, and join the others? Its files are kept as replaced-*.':
+    '让服务器 {server} 放弃自己的数据并加入集群？它的文件会保留为 replaced-*。',
+  'Server {server} does not wait for this command.': '服务器 {server} 没有在等待此命令。',
+  'This console cannot act for server {server}. Run quorate rejoin {server}.': '此控制台无法操作服务器 {server}。请运行 quorate rejoin {server}。',
+  'The console cannot make a server rejoin, unless console.changes=true.': '只有设置 console.changes=true，控制台才能让服务器重新加入。',
   'Make leader': '设为 leader',
   'Make leader: server {server}': '设为 leader：服务器 {server}',
   'Make server {server} the leader? Requests wait for a moment.': '将服务器 {server} 设为 leader？请求会短暂等待。',

@@ -3,13 +3,11 @@
 export const ELECTIONS = {
   'round %d: is not a candidate, and asks the other servers for the leader': '第 %s 轮：本服务器不是候选者，正在询问其他服务器谁是 leader',
   'round %d: votes for itself (history up to zxid %s of epoch %d)': '第 %s 轮：投票给自己（历史到 zxid %s，epoch %s）',
-  "has run alone, or was restored or recovered: first compares its history with the others'":
-    '曾单独运行，或执行过 restore、recover：先与其他服务器比较历史',
+  "does not vote yet: compares its history with the others', or follows their leader":
+    '暂不投票：先与其他服务器比较历史，或跟随它们的 leader',
   "a reconfiguration needs an epoch above the configuration's version %s": '重新配置需要高于配置版本 %s 的 epoch',
-  'server %s has begun to run alone since its election': '服务器 %s 当选后已改为单独运行',
-  'leader %s lacks the writes that this server has acknowledged alone': 'leader %s 缺少本服务器单独确认过的写入',
-  'may have lost data, and does not vote: waits for the others to elect a leader':
-    '可能丢失了数据，不参与投票：等待其他服务器选出 leader',
+  "is empty, and %s has data: votes once it has a leader's history":
+    '本服务器没有数据，而服务器 %s 有：取得 leader 的历史后才投票',
   '%s is the leader, according to %s': '服务器 %s 是 leader，依据：%s',
   'its own notification': '它自己的通知',
   'the new configuration': '新配置',
@@ -71,7 +69,8 @@ export const ELECTIONS = {
   'server %s voted for it, but is looking for a leader again': '投票给它的服务器 %s 又在寻找 leader',
   'its followers have left before the epoch was established': 'epoch 建立之前，follower 已断开',
   'server %s has lost its data since it joined this epoch': '服务器 %s 加入本 epoch 后丢失了数据',
-  'leader %s has a history from before the recovery': 'leader %s 的历史早于灾难恢复',
+  'leader %s has another history than this server':
+    'leader %s 的历史与本服务器不同',
   'server %s looks for a leader again': '服务器 %s 又在寻找 leader',
   'server %s has %s as its leader': '服务器 %s 的 leader 是 %s',
   'the zxid counter of epoch %d is exhausted': 'epoch %s 的事务编号已用完',

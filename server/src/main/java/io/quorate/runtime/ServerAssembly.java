@@ -54,6 +54,7 @@ import io.quorate.runtime.peers.ElectionWatch;
 import io.quorate.runtime.peers.OracleFile;
 import io.quorate.runtime.peers.Peers;
 import io.quorate.runtime.rules.RuleStore;
+import io.quorate.runtime.survivor.FirstStart;
 import io.quorate.sasl.Login;
 import io.quorate.sasl.LoginFailure;
 import io.quorate.storage.RealDisk;
@@ -88,6 +89,7 @@ record ServerAssembly(
         Startup startup = new Startup(config);
         DataDirectory directory = startup.open();
         shutdown.add(directory::close);
+        FirstStart.check(config, directory);
         Measurements measurements = new Measurements();
         Recovered recovered = startup.recover(directory, measurements);
         measurements.count(Metric.DIGEST_MISMATCHES_COUNT, recovered.hasDigestMismatch() ? 1 : 0);

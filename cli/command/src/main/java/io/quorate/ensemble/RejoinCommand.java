@@ -76,7 +76,8 @@ public final class RejoinCommand extends Subcommand {
         if (waitSeconds < 0) {
             throw new CommandException("--wait is " + waitSeconds + "; expected 0 or more seconds.", INVALID);
         }
-        List<ServerId> servers = ids.stream().distinct().sorted().map(ServerId::new).toList();
+        List<ServerId> servers =
+                ids.stream().distinct().sorted().map(ServerId::new).toList();
         blameArguments(true);
         EnsembleTarget target = ensemble.target();
         Optional<ConfiguredServer> configured = target.configured();
@@ -107,15 +108,21 @@ public final class RejoinCommand extends Subcommand {
             }
         }
         if (!waiting.isEmpty()) {
-            waiting.stream().map(Reply::holdings).map(PrintableText::of).distinct().forEach(this::say);
-            say("The data of " + Sentences.servers(waiting.stream().map(Reply::serverId).toList())
+            waiting.stream()
+                    .map(Reply::holdings)
+                    .map(PrintableText::of)
+                    .distinct()
+                    .forEach(this::say);
+            say("The data of "
+                    + Sentences.servers(waiting.stream().map(Reply::serverId).toList())
                     + " will no longer be served. The files stay in version-2, as replaced-*.");
             if (!yes && !confirms()) {
                 return fail(1, "Nothing was done.");
             }
         }
         for (RejoinClient client : clients) {
-            if (waiting.stream().anyMatch(reply -> reply.serverId() == client.server().value())) {
+            if (waiting.stream()
+                    .anyMatch(reply -> reply.serverId() == client.server().value())) {
                 client.rejoin();
                 say("Server " + client.server() + " has given up its history.");
                 out().flush();
@@ -149,7 +156,8 @@ public final class RejoinCommand extends Subcommand {
         return survey.addresses().stream().anyMatch(address -> LocalServers.listensAt(config, address))
                 || (survey.config() != null
                         && MemberLines.areOneEnsemble(
-                                survey.config(), config.membership().configurations().current()));
+                                survey.config(),
+                                config.membership().configurations().current()));
     }
 
     private static SurveyedServer locate(Survey survey, ServerId server) {
@@ -168,7 +176,8 @@ public final class RejoinCommand extends Subcommand {
         throw new CommandException(
                 survey.config() != null && survey.config().member(server) == null
                         ? new ServerName.ById(server).notFoundIn(survey)
-                        : "Server " + server + " was not found. Start it, or name its client port with --server HOST:PORT.");
+                        : "Server " + server
+                                + " was not found. Start it, or name its client port with --server HOST:PORT.");
     }
 
     /// A server that has just started needs a moment to compare the histories.
@@ -179,7 +188,8 @@ public final class RejoinCommand extends Subcommand {
                     + (reply.state() == State.SERVES ? "serves clients" : "has found no other history")
                     + ". Nothing was done." + adviceIn(reply));
         }
-        if (!reply.rivals().isEmpty() && reply.rivals().stream().map(ServerId::new).allMatch(named::contains)) {
+        if (!reply.rivals().isEmpty()
+                && reply.rivals().stream().map(ServerId::new).allMatch(named::contains)) {
             throw new CommandException("That would leave no server with data. Nothing was done." + adviceIn(reply));
         }
         return reply;

@@ -37,7 +37,8 @@ record FormerMembers(Path file, Path copy, Step step) {
         if (Files.exists(copy)) {
             return new FormerMembers(file, copy, Step.MOVE_COPY);
         }
-        if (!file.equals(behindLink(own)) && members.version() == Zxid.startOf(epoch).value()) {
+        if (!file.equals(behindLink(own))
+                && members.version() == Zxid.startOf(epoch).value()) {
             return new FormerMembers(file, copy, Step.DELETE);
         }
         if (members.isQuorum(List.of(config.membership().self()))) {

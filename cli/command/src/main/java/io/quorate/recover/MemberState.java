@@ -7,12 +7,21 @@ import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.voting.Answer;
 import io.quorate.runtime.survivor.Survivor;
+import io.quorate.zab.quorum.ConfigLines;
+import io.quorate.zab.quorum.EnsembleConfig;
+import io.quorate.zab.quorum.MalformedConfigException;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /// What the election port of another member shows.
 ///
 /// @param answer null if it shows no history
-record MemberState(ServerId server, Kind kind, @Nullable Answer answer) {
+/// @param members its member list; null if it shows none
+record MemberState(
+        ServerId server,
+        Kind kind,
+        @Nullable Answer answer,
+        @Nullable EnsembleConfig members) {
 
     enum Kind {
         UNREACHABLE,
@@ -28,26 +37,39 @@ record MemberState(ServerId server, Kind kind, @Nullable Answer answer) {
     }
 
     static MemberState of(ServerId server, Kind kind) {
-        return new MemberState(server, kind, null);
+        return new MemberState(server, kind, null, null);
     }
 
     /// @param reply to a server that is not a member: a looking ZooKeeper then names its own history, not its vote
     static MemberState of(ServerId server, ElectionNotification reply) {
         Answer answer = Answer.of(server, reply);
+        EnsembleConfig members = parse(reply.config());
         if (reply.state() != ServerState.LOOKING) {
-            return new MemberState(server, Kind.LED, answer);
+            return new MemberState(server, Kind.LED, answer, members);
         }
         if (answer != null && answer.isZooKeeper() && !reply.vote().leader().equals(server)) {
-            return of(server, Kind.UNKNOWN_DATA);
+            return new MemberState(server, Kind.UNKNOWN_DATA, null, members);
         }
         boolean hasData =
                 answer != null && answer.hasHistory() && answer.history().isIntact();
-        return new MemberState(server, hasData ? Kind.WITH_DATA : Kind.WITHOUT_DATA, answer);
+        return new MemberState(server, hasData ? Kind.WITH_DATA : Kind.WITHOUT_DATA, answer, members);
     }
 
     /// The stopped server on which the command runs.
     static MemberState of(ServerId server, Survivor survivor) {
-        return new MemberState(server, Kind.WITH_DATA, survivor.answer(server));
+        return new MemberState(
+                server,
+                Kind.WITH_DATA,
+                survivor.answer(server),
+                parse(survivor.history().tree().configText()));
+    }
+
+    private static @Nullable EnsembleConfig parse(String members) {
+        try {
+            return members.isBlank() ? null : ConfigLines.parse(members);
+        } catch (MalformedConfigException _) {
+            return null;
+        }
     }
 
     private HistorySummary history() {
@@ -56,6 +78,17 @@ record MemberState(ServerId server, Kind kind, @Nullable Answer answer) {
 
     long epoch() {
         return history().epoch();
+    }
+
+    /// Includes an epoch that it has only accepted, and that of a recovery or of a member list.
+    long highestEpoch() {
+        return LongStream.of(
+                        epoch(),
+                        history().knownEpoch(),
+                        answer == null ? 0 : answer.lineage().recoveredEpoch(),
+                        members == null ? 0 : new Zxid(members.version()).epoch())
+                .max()
+                .orElseThrow();
     }
 
     Zxid last() {

@@ -1,8 +1,5 @@
 package io.quorate.recover;
 
-import io.quorate.replica.voting.Answer;
-import java.util.Objects;
-import io.quorate.client.ServerAddress;
 import io.quorate.command.CommandException;
 import io.quorate.command.ConfigOption;
 import io.quorate.command.LocalFiles;
@@ -11,21 +8,20 @@ import io.quorate.command.ServerLogging;
 import io.quorate.command.Subcommand;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.installation.Installation;
-import io.quorate.installation.LocalConfigs;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
-import io.quorate.probe.Probe;
+import io.quorate.replica.voting.Answer;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.survivor.RecoveryEpochs;
 import io.quorate.runtime.survivor.Survivor;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.StorageFailure;
-import io.quorate.storage.directory.StorageSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -159,7 +155,11 @@ public final class RecoverCommand extends Subcommand {
                 return fail(1, "Nothing was done.");
             }
             // The lost servers may have returned while the question was open.
-            check(membership, survivor, MemberSurvey.of(config, lostIds));
+            others = MemberSurvey.of(config, lostIds);
+            check(membership, survivor, others);
+            if (epoch(membership.self(), survivor, others) != epoch) {
+                return fail(1, "Another server has reported a higher epoch. Nothing was done. Run the command again.");
+            }
         }
         try {
             survivor.recover(epoch, ensembleOf(membership, others), System.currentTimeMillis(), change::save);
@@ -217,10 +217,8 @@ public final class RecoverCommand extends Subcommand {
     }
 
     private long epoch(ServerId self, Survivor survivor, List<MemberState> others) {
-        long elsewhere = others.stream()
-                .mapToLong(MemberState::epoch)
-                .max()
-                .orElse(0);
+        long elsewhere =
+                others.stream().mapToLong(MemberState::highestEpoch).max().orElse(0);
         long known = Math.max(elsewhere, survivor.highestEpoch());
         long usual = survivor.nextEpoch(self, elsewhere);
         long epoch = requestedEpoch == null ? usual : requestedEpoch;

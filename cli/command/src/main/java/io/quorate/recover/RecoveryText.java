@@ -7,6 +7,7 @@ import io.quorate.installation.JvmFlags;
 import io.quorate.model.ServerId;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.ReadableHistory;
+import io.quorate.runtime.survivor.FirstStart;
 import io.quorate.runtime.survivor.RecoveredMembers;
 import io.quorate.runtime.survivor.Survivor;
 import io.quorate.tree.Tree;
@@ -62,6 +63,8 @@ record RecoveryText(ServerConfig config, Survivor survivor, Consumer<String> say
         }
         if (!config.membership().standalone()) {
             say.accept("Do this on one server only, and only if the servers that cannot be reached are down.");
+            say.accept(
+                    "Once this server has served, the recovery is final: they stop when they return, and take its data.");
         }
     }
 
@@ -81,15 +84,24 @@ record RecoveryText(ServerConfig config, Survivor survivor, Consumer<String> say
         if (formerVoters.isEmpty()) {
             return;
         }
+        boolean wasVoter = !membership.ensemble().isObserver(membership.self());
+        if (wasVoter) {
+            say.accept(
+                    "It does not start if the other servers serve by then. To undo the recovery before it has served:");
+            say.accept("  " + FirstStart.undoCommand(config));
+        }
         if (!change.shrinks()) {
-            say.accept("It serves when a quorum of the voters runs. Start " + Sentences.servers(formerVoters)
+            say.accept("It serves when a quorum of the voters runs. After it, start " + Sentences.servers(formerVoters)
                     + ", or replacements with the same zoo.cfg and myid. They get this server's data.");
+            say.accept("Start servers with their old data one by one: a quorum of them would serve that data.");
             return;
         }
-        say.accept("To give up the recovery instead, put back the former members before that start:");
-        say.accept("  " + commandToPutBack(change));
+        if (!wasVoter) {
+            say.accept("To give up the recovery instead, put back the former members before that start:");
+            say.accept("  " + commandToPutBack(change));
+        }
         say.accept("The recovered server serves alone, and has the only copy of new writes. To grow back:");
-        if (membership.ensemble().isObserver(membership.self())) {
+        if (!wasVoter) {
             stepsOfObserver(Sentences.servers(formerVoters), change);
             return;
         }

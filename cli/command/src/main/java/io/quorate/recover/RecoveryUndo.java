@@ -49,7 +49,8 @@ public final class RecoveryUndo {
     public List<String> plan() {
         List<String> lines = new ArrayList<>();
         lines.add("Server " + config.membership().self() + " is stopped. It was recovered at epoch " + recovery.epoch()
-                + " with the writes up to zxid " + recovery.lineage().ancestry().partedAt() + ", and has not served since.");
+                + " with the writes up to zxid " + recovery.lineage().ancestry().partedAt()
+                + ", and has not served since.");
         lines.add("What will be done:");
         members.plan().ifPresent(line -> lines.add("  " + line));
         lines.add("  At its next start, it takes the data of the other servers. Its files stay, as replaced-*.");

@@ -1,8 +1,8 @@
 package io.quorate.recover;
 
+import io.quorate.client.ServerAddress;
 import io.quorate.installation.LocalConfigs;
 import io.quorate.probe.Probe;
-import io.quorate.client.ServerAddress;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.storage.RealDisk;
 import io.quorate.storage.directory.DataDirectory;
@@ -17,8 +17,8 @@ final class StoppedServer {
     static Optional<ServerAddress> openClientPort(ServerConfig config) {
         int timeoutMillis = config.membership().connectTimeoutMillis();
         return LocalConfigs.clientAddresses(config).stream()
-                .filter(own -> Probe.whyClosed(own.host(), own.port(), timeoutMillis)
-                        .isEmpty())
+                .filter(own ->
+                        Probe.whyClosed(own.host(), own.port(), timeoutMillis).isEmpty())
                 .findFirst();
     }
 

@@ -69,7 +69,12 @@ public final class QuorateMain extends Subcommand {
                     List.of()),
             new CommandList.Group(
                     "Protect data",
-                    List.of(BackupCommand.class, UndeleteCommand.class, RestoreCommand.class, RecoverCommand.class, RejoinCommand.class),
+                    List.of(
+                            BackupCommand.class,
+                            UndeleteCommand.class,
+                            RestoreCommand.class,
+                            RecoverCommand.class,
+                            RejoinCommand.class),
                     List.of()),
             new CommandList.Group(
                     "Work with files",

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
-import io.quorate.protocol.peer.Fork;
 import io.quorate.protocol.peer.HistorySummary;
+import io.quorate.protocol.peer.Holding;
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.ServerState;
@@ -23,7 +24,9 @@ import org.junit.jupiter.api.Test;
 final class ObjectionsTest {
     private static MemberState reply(int id, ServerState state, long epoch, Zxid last, boolean rejoining) {
         var vote = new Vote(new ServerId(id), last, 1, epoch);
-        var report = new PeerReport(rejoining, 0, 0, 0, 0, List.of());
+        var incomplete = new HistorySummary(
+                HistorySummary.Condition.INCOMPLETE, epoch, last, Zxid.ZERO, false, true, epoch, Holding.upTo(last));
+        PeerReport report = rejoining ? PeerReport.NONE.with(false, null, incomplete, Lineage.NONE) : PeerReport.NONE;
         return MemberState.of(
                 new ServerId(id), new ElectionNotification(state, vote, 2, "", PeerCapabilities.NONE, false, report));
     }
@@ -64,20 +67,36 @@ final class ObjectionsTest {
                 .isEmpty();
     }
 
-    @Test
-    void aServerWithWritesOfItsOwnIsShownButForbidsNothing() throws Exception {
+    private static MemberState reporting(int id, Lineage lineage, long epoch, long knownEpoch, String members) {
+        Zxid last = Zxid.of(epoch, 3);
         var history = new HistorySummary(
-                new HistorySummary.Origin(0, 1), 5, Zxid.of(5, 3), Zxid.ZERO, false, false, true, false, 0);
-        PeerReport report = PeerReport.NONE
-                .with(false, null, history)
-                .withFork(Fork.begin(Fork.Kind.ALONE, 5, 1).withWritten(true));
-        var vote = new Vote(new ServerId(2), Zxid.UNKNOWN, 1, 0);
-        MemberState fork = MemberState.of(
+                HistorySummary.Condition.INTACT, epoch, last, Zxid.ZERO, true, true, knownEpoch, Holding.upTo(last));
+        var vote = new Vote(new ServerId(id), last, 1, epoch);
+        PeerReport report = PeerReport.NONE.with(false, null, history, lineage);
+        return MemberState.of(
                 vote.leader(),
-                new ElectionNotification(ServerState.LOOKING, vote, 2, "", PeerCapabilities.NONE, false, report));
+                new ElectionNotification(ServerState.LOOKING, vote, 2, members, PeerCapabilities.NONE, false, report));
+    }
 
-        assertThat(fork.description()).startsWith("has acknowledged writes alone, up to zxid 0x500000003");
-        assertThat(objection(true, fork)).isEmpty();
+    @Test
+    void aNewerServerOfAnotherHistoryForbidsNothing() throws Exception {
+        assertThat(objection(true, reporting(2, Lineage.begin(Lineage.Origin.ONLY_VOTER, 5, 1), 5, 5, "")))
+                .isEmpty();
+    }
+
+    @Test
+    void anEpochThatAServerHasOnlyAcceptedCounts() {
+        assertThat(reporting(2, Lineage.shared(7), 1, 200_000, "").highestEpoch())
+                .isEqualTo(200_000);
+    }
+
+    @Test
+    void aVoterThatWasNotAskedForbidsIt() throws Exception {
+        String known = "server.1=zk1:2888:3888\nserver.2=zk2:2888:3888\n";
+        assertThat(objection(true, reporting(2, Lineage.shared(7), 1, 1, known + "server.6=zk6:2888:3888")))
+                .contains("it lacks server 6, which server 2 lists", "server.6=zk6:2888:3888");
+        assertThat(objection(true, reporting(2, Lineage.shared(7), 1, 1, known + "server.6=zk6:2888:3888:observer")))
+                .isEmpty();
     }
 
     @Test

@@ -9,14 +9,17 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.quorate.command.CommandRun;
 import io.quorate.command.ThreeServers;
 import io.quorate.command.VanishingFiles;
+import io.quorate.ensemble.RejoinCommand;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Rejoin;
+import io.quorate.runtime.StartFailedException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -154,6 +157,58 @@ final class RecoverCommandTest {
         reconfigure(members);
         servers.stop(SURVIVOR);
         assertThat(children(1)).containsExactlyInAnyOrder("zookeeper", "kept", "new");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"static", "kept", "dynamic", "directory"})
+    void aRecoveredServerDoesNotStartBesideTheLostServersAndItsRecoveryCanBeUndone(String members) throws Exception {
+        servers = new ThreeServers(directory, members.matches("d.*") ? "reconfigEnabled=true\n" : "");
+        Path config = servers.config(SURVIVOR);
+        if (members.equals("directory")) {
+            Files.writeString(config, "reconfigDirectory=" + servers.data(SURVIVOR), StandardOpenOption.APPEND);
+        }
+        servers.start();
+        writeWithAndWithoutSurvivor();
+        assertThat(recover().refused()).contains("The ensemble has a leader");
+        servers.stop();
+        String command = "quorate rejoin 3 --config " + config;
+        assertThat((members.equals("kept") ? recover("--keep-members") : recover()).succeeded())
+                .contains(command);
+        servers.launch(1);
+        servers.launch(2);
+        servers.awaitInSync();
+
+        assertThatExceptionOfType(StartFailedException.class)
+                .isThrownBy(() -> servers.launch(SURVIVOR))
+                .withMessageContainingAll("the servers [1, 2] serve without it", command);
+
+        assertThat(CommandRun.of(new RejoinCommand(), SURVIVOR, "--config", config, "--yes")
+                        .succeeded())
+                .contains("The recovery is undone");
+        servers.start().awaitInSync();
+        for (int id : ThreeServers.IDS) {
+            assertThat(children(id)).contains("kept", "lost");
+        }
+        assertThat(servers.log(SURVIVOR).resolve("version-2")).isDirectoryContaining("glob:**/replaced-*-log.*");
+    }
+
+    @Test
+    void replacementsWithoutWritesDoNotPreventTheFirstStart() throws Exception {
+        servers = new ThreeServers(directory, "").start();
+        writeWithAndWithoutSurvivor();
+        servers.stop();
+        String _ = recover("--keep-members").succeeded();
+        for (int id : List.of(1, 2)) {
+            for (Path files : List.of(servers.data(id), servers.log(id))) {
+                Files.move(files.resolve("version-2"), files.resolve("version-2.old"));
+            }
+            servers.launch(id);
+        }
+        servers.awaitInSync();
+
+        servers.start().awaitInSync();
+
+        assertThat(children(1)).containsExactlyInAnyOrder("zookeeper", "kept");
     }
 
     @Tag("long")

@@ -9,6 +9,7 @@ import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.http.ConsolePages;
 import io.quorate.runtime.http.HostHeader;
 import io.quorate.runtime.http.HttpAuthorizer;
+import io.quorate.runtime.http.RejoinCalls;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.runtime.rules.RuleStore;
 import io.quorate.transport.web.WebRequest;
@@ -32,6 +33,7 @@ final class Console implements ConsolePages {
     private final ClientsPage clients;
     private final PasswordCheck signIn;
     private final LeaderChange leader;
+    private final RejoinRoute rejoin;
     private final OperatorCheck operator;
     private final LiveServerStats stats;
 
@@ -50,6 +52,7 @@ final class Console implements ConsolePages {
         this.signIn = new PasswordCheck(stats, config.auth(), visitors);
         this.clients = new ClientsPage(stats, operator, rules, peers);
         this.leader = new LeaderChange(stats, operator);
+        this.rejoin = new RejoinRoute(new RejoinCalls(stats, rules.audit()), operator, peers);
         this.samples = new Sampler(stats);
         samples.start();
     }
@@ -119,6 +122,7 @@ final class Console implements ConsolePages {
                         403,
                         switch (route) {
                             case "leader" -> "The console cannot change the leader, unless console.changes=true.";
+                            case "rejoin" -> "The console cannot make a server rejoin, unless console.changes=true.";
                             case "clients" -> "The console cannot change rules, unless console.changes=true.";
                             default -> "Znodes are read-only here, unless console.changes=true.";
                         });
@@ -134,6 +138,7 @@ final class Console implements ConsolePages {
         return switch (name) {
             case "ensemble" -> ensemble.fields(operator.showsSessions(request));
             case "leader" -> leader.answer(request);
+            case "rejoin" -> rejoin.answer(request);
             case "news" -> new Fields().with("news", events.fields());
             case "samples" -> samples.answer(request);
             case "sessions" -> sessions.answer(request);

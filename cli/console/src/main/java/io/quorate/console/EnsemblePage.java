@@ -4,8 +4,10 @@ import io.quorate.admin.Fields;
 import io.quorate.admin.ServerStats;
 import io.quorate.admin.conditions.Condition;
 import io.quorate.admin.conditions.ConditionJson;
+import io.quorate.admin.conditions.ImpasseAdvice;
 import io.quorate.console.PeerServers.Port;
 import io.quorate.model.ServerId;
+import io.quorate.replica.Impasse;
 import io.quorate.replica.Status;
 import io.quorate.runtime.monitoring.LiveServerStats;
 import java.util.List;
@@ -71,7 +73,19 @@ final class EnsemblePage {
                         translatable(stats.conditions().stream()
                                 .map(condition -> withLogins ? condition : condition.withoutLogins())
                                 .toList()))
+                .with("rejoin", rejoin(stats.recentEvents().impasse()))
                 .with("servers", servers);
+    }
+
+    /// The servers that wait for `quorate rejoin`, and what each side holds; null if none waits.
+    private static @Nullable Fields rejoin(@Nullable Impasse impasse) {
+        return impasse == null || impasse.sides().isEmpty()
+                ? null
+                : new Fields()
+                        .with(
+                                "servers",
+                                impasse.servers().stream().map(ServerId::value).toList())
+                        .with("holdings", ConditionJson.template(ImpasseAdvice.holdings(impasse)));
     }
 
     /// A server that is in sync is not down. Its client port was only presumed, and is another one.

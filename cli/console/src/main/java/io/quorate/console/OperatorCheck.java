@@ -36,6 +36,18 @@ record OperatorCheck(LiveServerStats stats, VisitorSessions visitors, HttpAuthor
         return identities;
     }
 
+    /// The same on a server that may have no leader. Only a SASL login needs a session there.
+    List<Identity> requireWithoutSession(WebRequest request) throws HttpErrorException, InterruptedException {
+        List<Identity> identities = authorizer.identities(request);
+        if (authorizer.mayOperate(request, identities, rootAcl())) {
+            return identities;
+        }
+        if (!stats.status().serving()) {
+            throw rejection();
+        }
+        return require(request);
+    }
+
     static HttpErrorException rejection() {
         return new HttpErrorException(
                 403,

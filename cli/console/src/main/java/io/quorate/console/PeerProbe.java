@@ -24,6 +24,7 @@ final class PeerProbe {
     private final ServerConfig.@Nullable ClientTls tls;
     private final Surveyor plain = new Surveyor(Probe.PLAIN).within(TIMEOUT_MILLIS);
     private Surveyor secure = plain;
+    private Probe secureProbe = Probe.PLAIN;
     private long dueNanos = System.nanoTime();
 
     PeerProbe(ServerConfig.@Nullable ClientTls tls) {
@@ -34,12 +35,19 @@ final class PeerProbe {
         return usesTls ? secure() : plain;
     }
 
+    /// For a word that no survey sends.
+    synchronized Probe probe(boolean usesTls) {
+        Surveyor _ = surveyor(usesTls);
+        return usesTls ? secureProbe : Probe.PLAIN;
+    }
+
     /// Without usable stores, returns the plaintext one, which can still detect that the other server is running.
     private synchronized Surveyor secure() {
         if (tls != null && System.nanoTime() - dueNanos >= 0) {
             dueNanos = System.nanoTime() + FRESH_NANOS;
             try {
-                secure = new Surveyor(Probe.with(read(tls.settings()))).within(TIMEOUT_MILLIS);
+                secureProbe = Probe.with(read(tls.settings()));
+                secure = new Surveyor(secureProbe).within(TIMEOUT_MILLIS);
             } catch (UnusableKeysException | GeneralSecurityException ignored) {
                 // The server logs this when it reloads them. The former ones stay in use.
             }

@@ -29,7 +29,7 @@ record PeerServers(ServerStats stats, PeerProbe probe) {
     ///
     /// @param more asks for what the page needs besides `srvr`
     Optional<RunningServer> ask(ServerStats.Peer peer, BiFunction<Surveyor, RunningServer, RunningServer> more) {
-        return port(peer).or(() -> usualPort(peer)).map(port -> {
+        return likelyPort(peer).map(port -> {
             Surveyor surveyor = probe.surveyor(port.tls());
             RunningServer server = surveyor.explain(surveyor.ask(port.address()));
             return more.apply(surveyor, identified(server, peer, stats.status()));
@@ -46,6 +46,10 @@ record PeerServers(ServerStats stats, PeerProbe probe) {
         return Optional.of(tls ? peer.secureClientAddress() : peer.clientAddress())
                 .filter(text -> !text.isEmpty())
                 .map(text -> new Port(MemberLines.onHost(peer.host(), text), tls));
+    }
+
+    Optional<Port> likelyPort(ServerStats.Peer peer) {
+        return port(peer).or(() -> usualPort(peer));
     }
 
     /// Many configurations name no client ports, and have the same one on all machines.

@@ -31,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Authorizes, runs and audits the requests of `quorate rejoin`; see {@link RejoinWord}. Thread-safe.
-public record RejoinCalls(LiveServerStats stats, @Nullable AuditLog audit) {
+public record RejoinCalls(LiveServerStats stats, @Nullable AuditLog log) {
     private static final Logger LOG = LoggerFactory.getLogger(RejoinCalls.class);
 
     /// Answers the word. Blocks until the replica has replied.
@@ -48,11 +48,11 @@ public record RejoinCalls(LiveServerStats stats, @Nullable AuditLog audit) {
         }
         Optional<String> user = byLogin(request).or(() -> byFile(request)).or(() -> bySecret(request));
         if (user.isEmpty()) {
-            record("", address, false);
+            audit("", address, false);
             return reply(Result.NOT_AUTHORIZED, "the sender is not an operator");
         }
         if (!stats.rejoinRequests().takeChallenge(request.challenge())) {
-            record(user.get(), address, false);
+            audit(user.get(), address, false);
             return reply(Result.REFUSED, "it has restarted, or has received another request");
         }
         return rejoin(user.get(), address);
@@ -66,13 +66,13 @@ public record RejoinCalls(LiveServerStats stats, @Nullable AuditLog audit) {
                 user,
                 address,
                 refusal.map(reason -> "refused, because " + reason).orElse("accepted"));
-        record(user, address, refusal.isEmpty());
+        audit(user, address, refusal.isEmpty());
         return reply(refusal.isEmpty() ? Result.OK : Result.REFUSED, refusal.orElse(""));
     }
 
-    private void record(String user, String address, boolean successful) {
-        if (audit != null) {
-            audit.rejoinRequested(user, address, successful);
+    public void audit(String user, String address, boolean successful) {
+        if (log != null) {
+            log.rejoinRequested(user, address, successful);
         }
     }
 

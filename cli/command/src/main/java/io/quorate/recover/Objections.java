@@ -2,6 +2,7 @@ package io.quorate.recover;
 
 import io.quorate.command.Sentences;
 import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
 import io.quorate.recover.MemberState.Kind;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;

@@ -117,7 +117,7 @@ final class EnsembleCheckTest {
                 .isEmpty();
         assertThat(sentences(
                         new RejoiningCheck(() -> new Rejoining(Rejoin.NONE, ids(3), false), () -> null).evaluate()))
-                .containsExactly("rejoining: Server 3 has lost its data, and is rejoining.");
+                .containsExactly("rejoining: Server 3 is rejoining: it waits for the leader's data.");
         Condition stuck = new RejoiningCheck(() -> new Rejoining(Rejoin.EMPTY, ids(2, 3), true), () -> null)
                 .evaluate()
                 .getFirst();

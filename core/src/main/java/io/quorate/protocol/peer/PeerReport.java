@@ -69,6 +69,11 @@ public record PeerReport(
         return history == null ? 0 : history.knownEpoch();
     }
 
+    /// Whether only the progress and the history differ, which change with each txn.
+    public boolean saysTheSameAs(PeerReport other) {
+        return with(false, null, null, lineage).equals(other.with(false, null, null, other.lineage));
+    }
+
     long historyId() {
         return lineage == null ? 0 : lineage.id();
     }

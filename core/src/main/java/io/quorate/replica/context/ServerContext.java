@@ -123,7 +123,7 @@ public final class ServerContext {
     /// A role keeps the heartbeat with which it began, also after a reload.
     public void onNewRole() {
         listening.setHeartbeat(settings.failover());
-        standing.announcer().setHeartbeat(settings.failover());
+        standing.onNewRole(settings.failover());
     }
 
     public ReplicaClock clock() {

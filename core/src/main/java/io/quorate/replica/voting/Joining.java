@@ -8,48 +8,23 @@ import io.quorate.protocol.peer.PeerMessage.LeaderInfo;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.history.History;
-import io.quorate.replica.membership.Membership;
 import io.quorate.replica.step.Outbox;
 import io.quorate.zab.election.Election;
 import java.util.List;
 
 /// What a server saves while it takes a leader's history. The package's description has the order of the steps.
-public final class Joining {
-    private final OwnHistory own;
-    private final Answers answers;
-    private final VotingRight right;
-    private final Marks marks;
-    private final Rollbacks rollbacks;
-    private final History history;
-    private final Membership membership;
-    private final Election election;
-    private final Outbox outbox;
-    private final Runnable publish;
-    private boolean isUnproven;
-
-    /// @param publish saves the roster, and updates this server's report
-    Joining(
-            OwnHistory own,
-            Answers answers,
-            VotingRight right,
-            Marks marks,
-            Rollbacks rollbacks,
-            History history,
-            Membership membership,
-            Election election,
-            Outbox outbox,
-            Runnable publish) {
-        this.own = own;
-        this.answers = answers;
-        this.right = right;
-        this.marks = marks;
-        this.rollbacks = rollbacks;
-        this.history = history;
-        this.membership = membership;
-        this.election = election;
-        this.outbox = outbox;
-        this.publish = publish;
-    }
+///
+/// @param publish saves the roster, and updates this server's report
+public record Joining(
+        OwnHistory own,
+        Answers answers,
+        VotingRight right,
+        Marks marks,
+        Rollbacks rollbacks,
+        History history,
+        Election election,
+        Outbox outbox,
+        Runnable publish) {
 
     /// The leader by its LEADERINFO, which has the last word on its lineage: a notification may be outdated.
     private Answer leaderBy(LeaderInfo info) {
@@ -107,10 +82,6 @@ public final class Joining {
         } else if (isForeign) {
             right.giveUp(self, leader, "Server %s leads another history".formatted(leader.server()));
         }
-        boolean mayDiffer = leader.isZooKeeper()
-                ? own.lineage().isNew()
-                : own.lineage().id() != leader.lineage().id() && !marks.isLastEpochKnownTo(leader.server());
-        isUnproven = rollbacks.isEnabled() && own.hasTxns() && !joinsAsEmpty() && mayDiffer;
         rollbacks.onJoining();
         if (reason != Rejoin.NONE) {
             outbox.emit(new Effect.SaveRejoin(reason));
@@ -129,7 +100,6 @@ public final class Joining {
         }
         history.discard(info.newEpoch());
         own.forget();
-        membership.forgetRecoveredTree();
         right.onSetAside();
         outbox.emit(new Effect.SaveRejoin(Rejoin.EMPTY));
         publish.run();
@@ -146,16 +116,21 @@ public final class Joining {
 
     /// Whether the ids only count as equal, so that equal zxids do not prove equal txns. This server then takes a
     /// snapshot, and keeps its files.
-    public boolean isUnproven() {
-        return isUnproven;
+    public boolean isUnproven(LeaderInfo info) {
+        Lineage theirs = info.lineage();
+        boolean mayDiffer = theirs == null
+                ? own.lineage().isNew()
+                : own.lineage().id() != theirs.id() && !marks.isLastEpochKnownTo(election.leader());
+        return rollbacks.isEnabled() && own.hasTxns() && mayDiffer;
     }
 
     /// This server's files are about to be replaced by the leader's snapshot with that zxid.
     ///
     /// @return whether only the operator may delete the files
-    public boolean abandonHistory(Zxid snapshot) {
+    public boolean abandonHistory(LeaderInfo info, Zxid snapshot) {
+        boolean keepsFiles = isUnproven(info) && own.answer().history().written();
         rollbacks.keepIfLost(snapshot);
-        return isUnproven && own.answer().history().written();
+        return keepsFiles;
     }
 
     /// The leader's history is queued for the disk, and its epoch comes next.
@@ -165,7 +140,7 @@ public final class Joining {
             own.adopt(own.lineage().withZooKeeper());
         } else {
             // A leader without an id takes this server's.
-            own.adopt(theirs.id() == 0 && !isUnproven && own.lineage().id() != 0 ? own.lineage() : theirs);
+            own.adopt(theirs.id() == 0 && !isUnproven(info) && own.lineage().id() != 0 ? own.lineage() : theirs);
         }
         publish.run();
     }

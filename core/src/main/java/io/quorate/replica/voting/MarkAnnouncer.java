@@ -76,17 +76,8 @@ public final class MarkAnnouncer {
         setHeartbeat(settings.failover());
     }
 
-    boolean isEnabled() {
-        return isEnabled;
-    }
-
     void requestSave() {
         isUnsaved = isEnabled;
-    }
-
-    /// Whether this server had its leader's history after the last step.
-    boolean isBroadcasting() {
-        return isBroadcasting;
     }
 
     void onReport(ServerId member, @Nullable Progress theirs) {
@@ -187,7 +178,7 @@ public final class MarkAnnouncer {
     }
 
     /// An announcement after a longer silence would withdraw this server's suspicion of its leader.
-    public void setHeartbeat(FailoverSettings failover) {
+    void setHeartbeat(FailoverSettings failover) {
         announceNanos =
                 failover.detectsSilence() ? Math.min(ANNOUNCE_NANOS, failover.heartbeatNanos()) : ANNOUNCE_NANOS;
     }

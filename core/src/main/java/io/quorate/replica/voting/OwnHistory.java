@@ -1,6 +1,5 @@
 package io.quorate.replica.voting;
 
-import io.quorate.model.ServerId;
 import io.quorate.model.Stat;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.HistorySummary;
@@ -29,7 +28,9 @@ final class OwnHistory {
     private final VotingRight right;
     private final ReplicaClock clock;
 
-    /// The highest epoch that a voter knew in a roll call.
+    /// Whether a roll call has chosen this history, and the highest epoch that a voter knew in it.
+    private boolean isChosen;
+
     private long rollCallEpoch;
 
     /// @param readable the last txn in damaged files
@@ -74,7 +75,7 @@ final class OwnHistory {
             // This release leaves a record of each epoch, so ZooKeeper may have run the last one.
             reports.setLineage((saved.origin() == Origin.STANDALONE ? Lineage.NONE : saved.asShared()).withZooKeeper());
         }
-        if (settings.standalone()) {
+        if (settings.standalone() || !settings.guards().healsFromPeers()) {
             return;
         }
         // Only a standalone ZooKeeper stays in epoch 0.
@@ -127,6 +128,7 @@ final class OwnHistory {
     /// The marks of one history say nothing about another.
     void forget() {
         marks.forgetAll();
+        membership.forgetRecoveredTree();
         reports.setLineage(Lineage.NONE);
     }
 
@@ -157,7 +159,27 @@ final class OwnHistory {
         }
     }
 
-    void drawId() {
+    /// Gives a history without an id one. The leader draws it only when no voter can have another one.
+    ///
+    /// @param side the other voters with this server's leader
+    void name(List<Answer> side, boolean isLeading) {
+        List<Answer> voting = side.stream()
+                .filter(other -> !other.isZooKeeper() && other.history().votes() && !other.isForeignTo(answer()))
+                .toList();
+        voting.stream()
+                .map(Answer::lineage)
+                .filter(theirs -> theirs.id() != 0)
+                .findFirst()
+                .ifPresent(this::adopt);
+        if (isLeading
+                && lineage().id() == 0
+                && voting.size() + 1 == membership.configurations().voterIds().size()) {
+            drawId();
+            onZooKeeperHasCopy();
+        }
+    }
+
+    private void drawId() {
         reports.setLineage(lineage().withId(Lineage.idFrom(randomSeed())));
     }
 
@@ -182,8 +204,13 @@ final class OwnHistory {
 
     // ---- the description
 
-    void setRollCallEpoch(long epoch) {
-        rollCallEpoch = epoch;
+    void setChosen(boolean chosen, long knownEpoch) {
+        isChosen = chosen;
+        rollCallEpoch = knownEpoch;
+    }
+
+    boolean isChosen() {
+        return isChosen;
     }
 
     private boolean isWritten() {
@@ -197,40 +224,27 @@ final class OwnHistory {
 
     /// @param hasDetails whether to find the last write, which may visit every znode
     Answer answer(boolean hasDetails) {
-        ServerId self = settings.self();
-        if (right.reason() == Rejoin.DAMAGED) {
-            long known = Math.max(readable.epoch(), marks.lastEpoch());
-            var summary = new HistorySummary(
-                    Condition.DAMAGED,
-                    readable.epoch(),
-                    readable,
-                    marks.committed(),
-                    false,
-                    true,
-                    knownEpoch(Math.max(known, history.acceptedEpoch())),
-                    Holding.upTo(readable));
-            boolean isIdFinal = known > 0 || lineage().isNew();
-            return new Answer(self, summary, isIdFinal ? lineage() : Lineage.NONE, false, marks.epochs());
-        }
         Condition condition = switch (right.reason()) {
             case NONE -> Condition.INTACT;
-            case SUPERSEDED -> Condition.GIVEN_UP;
+            case EMPTY -> Condition.INCOMPLETE;
             case OUTDATED -> Condition.OUTDATED;
-            case EMPTY, DAMAGED -> Condition.INCOMPLETE;
+            case DAMAGED -> Condition.DAMAGED;
+            case SUPERSEDED -> Condition.GIVEN_UP;
         };
+        boolean isDamaged = condition == Condition.DAMAGED;
+        Zxid last = isDamaged ? readable : history.lastLogged();
+        long inDamagedFiles = isDamaged ? Math.max(readable.epoch(), marks.lastEpoch()) : 0;
+        long known = condition == Condition.GIVEN_UP ? 0 : Math.max(history.acceptedEpoch(), inDamagedFiles);
         var summary = new HistorySummary(
                 condition,
-                history.currentEpoch(),
-                history.lastLogged(),
-                Zxid.ZERO,
+                isDamaged ? readable.epoch() : history.currentEpoch(),
+                last,
+                isDamaged ? marks.committed() : Zxid.ZERO,
                 right.state() instanceof VotingState.Voting,
-                isWritten(),
-                knownEpoch(condition == Condition.GIVEN_UP ? 0 : history.acceptedEpoch()),
-                hasDetails ? history.holding() : Holding.upTo(history.lastLogged()));
-        return new Answer(self, summary, lineage(), false, marks.epochs());
-    }
-
-    private long knownEpoch(long own) {
-        return Math.min(Math.max(own, rollCallEpoch), Integer.MAX_VALUE);
+                isDamaged || isWritten(),
+                Math.min(Math.max(known, rollCallEpoch), Integer.MAX_VALUE),
+                hasDetails && !isDamaged ? history.holding() : Holding.upTo(last));
+        boolean isIdFinal = !isDamaged || inDamagedFiles > 0 || lineage().isNew();
+        return new Answer(settings.self(), summary, isIdFinal ? lineage() : Lineage.NONE, false, marks.epochs());
     }
 }

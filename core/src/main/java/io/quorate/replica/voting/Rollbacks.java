@@ -41,7 +41,7 @@ public final class Rollbacks {
         this.outbox = outbox;
         this.announcer = announcer;
         heals = settings.guards().healsFromPeers();
-        isEnabled = announcer.isEnabled();
+        isEnabled = heals && !settings.standalone();
     }
 
     boolean isEnabled() {
@@ -105,14 +105,9 @@ public final class Rollbacks {
             outbox.emit(new Effect.KeepLostWrites(committed, snapshot));
         }
         if (isLost || isDamaged) {
-            forgetOwnHistory();
+            marks.forgetOwnHistory();
+            hasRefusedTruncation = false;
+            announcer.requestSave();
         }
-    }
-
-    /// The history is abandoned, and its committed txns with it.
-    private void forgetOwnHistory() {
-        marks.forgetOwnHistory();
-        hasRefusedTruncation = false;
-        announcer.requestSave();
     }
 }

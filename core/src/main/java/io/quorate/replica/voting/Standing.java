@@ -10,6 +10,7 @@ import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
+import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.Impasse;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
@@ -32,8 +33,8 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Exchanges reports with the other servers, and derives this server's {@link VotingState} from them. A method that
-/// returns whether the state has changed asks its caller to look for a leader again.
+/// Exchanges reports with the other servers, and derives this server's {@link VotingState} from them. If a method
+/// returns that the state has changed, its caller must look for a leader again.
 ///
 /// A vote counts only if the server is also a voter of the active or the proposed configuration, so never that of an
 /// observer. `Eligibility` and `VoteOrder` decide who can be elected.
@@ -42,7 +43,6 @@ public final class Standing {
     private static final long WAITING_ASKS_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final ServerId self;
-    private final boolean mayBeginByMajority;
     private final History history;
     private final Membership membership;
     private final PeerReports reports;
@@ -65,7 +65,6 @@ public final class Standing {
     private PeerReport announced = PeerReport.NONE;
     private @Nullable Configurations reviewedWith;
     private boolean hasNews;
-    private boolean isLeading;
     private boolean isServing;
     private boolean hasWrongTree;
 
@@ -87,8 +86,8 @@ public final class Standing {
         this.election = election;
         this.clock = clock;
         this.outbox = outbox;
-        mayBeginByMajority = (recovered.mayStartEmpty() || recovered.declaredNew())
-                && !settings.guards().needsAllVotersFirst();
+        boolean mayStartEmpty = recovered.mayStartEmpty() || recovered.declaredNew();
+        boolean byMajority = mayStartEmpty && !settings.guards().needsAllVotersFirst();
         marks = new Marks(self, recovered, history, membership, reports);
         right = new VotingRight(
                 recovered.mayVote() ? new Voting(recovered.declaredNew()) : new Abstaining(recovered.rejoin()),
@@ -96,20 +95,11 @@ public final class Standing {
                 outbox);
         own = new OwnHistory(settings, recovered.readable(), history, membership, reports, marks, right, clock);
         answers = new Answers(membership);
-        verdicts = new Verdicts(
-                own,
-                answers,
-                right,
-                marks,
-                membership,
-                oracle,
-                recovered.mayStartEmpty() || recovered.declaredNew(),
-                mayBeginByMajority);
+        verdicts = new Verdicts(own, answers, right, marks, membership, oracle, mayStartEmpty, byMajority);
         memberLists = new MemberLists(own, answers, right, membership);
         announcer = new MarkAnnouncer(settings, marks, election, clock, outbox, this::updateReport);
         rollbacks = new Rollbacks(settings, marks, history, election, clock, outbox, announcer);
-        joining = new Joining(
-                own, answers, right, marks, rollbacks, history, membership, election, outbox, this::publish);
+        joining = new Joining(own, answers, right, marks, rollbacks, history, election, outbox, this::publish);
     }
 
     /// Call once, before the first election.
@@ -119,7 +109,7 @@ public final class Standing {
         boolean hasLeftOverWeights = Membership.hasVersion(membership.config())
                 && membership.config().voterIds().size() > 1
                 && membership.config().isQuorum(List.of(self));
-        if (rollbacks.isEnabled() && isEmptyVoter() && (!mayBeginByMajority || hasLeftOverWeights)) {
+        if (rollbacks.isEnabled() && isEmptyVoter() && (!verdicts.mayBeginByMajority() || hasLeftOverWeights)) {
             right.awaitRollCall();
         }
         updateReport();
@@ -265,39 +255,22 @@ public final class Standing {
     private void judge(boolean isLooking) {
         hasNews = false;
         impasse = null;
+        boolean isLeading = election.state() == ServerState.LEADING;
         if (rollbacks.isEnabled() && isLooking) {
             impasse = verdicts.whileLooking(history.isIdle());
         } else if (rollbacks.isEnabled() && isLeading && verdicts.mustLeaderStop()) {
             right.limitTo(new Abstaining(right.reason()));
         } else if (rollbacks.isEnabled() && isServing) {
-            nameHistory();
-            impasse = verdicts.whileServing(election.vote().leader());
+            ServerId leader = election.vote().leader();
+            if (own.lineage().id() == 0) {
+                own.name(answers.sideOf(leader), isLeading);
+            }
+            impasse = verdicts.whileServing(leader);
         }
         if (impasse == null && hasWrongTree && isLooking) {
             impasse = new Impasse(Impasse.Cause.WRONG_TREE, List.of(self), self, history.lastLogged());
         }
         publish();
-    }
-
-    /// Gives ZooKeeper's data an id. The leader draws it only when no voter can have another one.
-    private void nameHistory() {
-        if (own.lineage().id() != 0) {
-            return;
-        }
-        List<Answer> side = answers.sideOf(election.vote().leader()).stream()
-                .filter(other -> !other.isZooKeeper() && other.history().votes())
-                .toList();
-        Answer named = side.stream()
-                .filter(other -> other.lineage().id() != 0 && !other.isForeignTo(own.answer()))
-                .findFirst()
-                .orElse(null);
-        if (named != null) {
-            own.adopt(named.lineage());
-        } else if (isLeading
-                && side.size() + 1 == membership.configurations().voterIds().size()) {
-            own.drawId();
-            own.onZooKeeperHasCopy();
-        }
     }
 
     /// The operator's `quorate rejoin`.
@@ -355,10 +328,14 @@ public final class Standing {
 
     // ---- changes of role
 
+    public void onNewRole(FailoverSettings failover) {
+        isServing = false;
+        hasNews = true;
+        announcer.setHeartbeat(failover);
+    }
+
     /// This server begins to lead, or to look for a leader.
     public void setLeading(boolean leading) {
-        isLeading = leading;
-        isServing = false;
         if (leading) {
             rollbacks.onJoining();
         } else {
@@ -377,7 +354,7 @@ public final class Standing {
     public void onSynchronized() {
         isServing = true;
         right.onSynchronized();
-        verdicts.onSynchronized();
+        own.setChosen(false, 0);
         answers.onSynchronized(own.answer());
         rollbacks.onSynchronized();
         own.onMembers();
@@ -393,17 +370,12 @@ public final class Standing {
             own.onMembers();
             publish();
         }
-        if (announced == report) {
-            return;
-        }
-        if (!Objects.equals(announced.lineage(), report.lineage())
-                || announced.recoveredEpoch() != report.recoveredEpoch()) {
-            election.notifier().announceStateToObservers();
-        }
-        if (!announced
-                .with(false, null, null, announced.lineage())
-                .equals(report.with(false, null, null, report.lineage()))) {
+        if (announced != report && !report.saysTheSameAs(announced)) {
             election.notifier().announceState();
+            if (own.lineage().isNew()) {
+                // They may be the former voters, with a leader of their own.
+                election.notifier().announceStateToObservers();
+            }
         }
         announced = report;
     }

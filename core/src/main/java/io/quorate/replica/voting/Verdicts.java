@@ -17,37 +17,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Decides from the answers of the other servers whether this server votes, supports another history, or waits.
-final class Verdicts {
-    private final OwnHistory own;
-    private final Answers answers;
-    private final VotingRight right;
-    private final Marks marks;
-    private final Membership membership;
-    private final Oracle oracle;
-    private final boolean mayStartEmpty;
-    private final boolean mayBeginByMajority;
-
-    /// Whether a roll call has chosen this server's history.
-    private boolean isChosen;
-
-    Verdicts(
-            OwnHistory own,
-            Answers answers,
-            VotingRight right,
-            Marks marks,
-            Membership membership,
-            Oracle oracle,
-            boolean mayStartEmpty,
-            boolean mayBeginByMajority) {
-        this.own = own;
-        this.answers = answers;
-        this.right = right;
-        this.marks = marks;
-        this.membership = membership;
-        this.oracle = oracle;
-        this.mayStartEmpty = mayStartEmpty;
-        this.mayBeginByMajority = mayBeginByMajority;
-    }
+record Verdicts(
+        OwnHistory own,
+        Answers answers,
+        VotingRight right,
+        Marks marks,
+        Membership membership,
+        Oracle oracle,
+        boolean mayStartEmpty,
+        boolean mayBeginByMajority) {
 
     // ---- without a leader
 
@@ -60,7 +38,7 @@ final class Verdicts {
         right.limitTo(null);
         Impasse apart = meet(servingSide());
         if (apart != null) {
-            isChosen = false;
+            own.setChosen(false, 0);
             right.limitTo(new Abstaining(right.reason()));
             return apart;
         }
@@ -68,13 +46,12 @@ final class Verdicts {
         Answer self = own.answer();
         Electorate present = electorate(answers.votersWith(self, peer -> !peer.isAlone()));
         Answer offer = membership.configurations().isVoter(self.server()) ? present.offerTo(self) : null;
-        isChosen &= answers
-                .voters(peer -> peer.answer().isUsed() && peer.answer().isForeignTo(self))
-                .stream()
-                .allMatch(other -> other.history().isDamaged());
+        if (!answers.voters(peer -> peer.answer().staysApartFrom(self)).isEmpty()) {
+            own.setChosen(false, 0);
+        }
         if (offer != null) {
             right.limitTo(new Supporting(right.reason(), offer.asCandidate(), List.of()));
-        } else if (right.reason() == Rejoin.NONE && !isChosen && !membership.isObserver()) {
+        } else if (right.reason() == Rejoin.NONE && !own.isChosen() && !membership.isObserver()) {
             // ZooKeeper adopts any higher vote, so a new history sends none before it is sure of its electors.
             boolean lacksElectors = self.lineage().isNew() && !present.canElect(self);
             right.limitTo(lacksElectors || present.yields(self) ? new Abstaining(Rejoin.NONE) : null);
@@ -169,8 +146,7 @@ final class Verdicts {
             if (self.isForeignTo(winner) || self.history().isBeyond(winner.history())) {
                 right.giveUp(self, winner, "The voters have chosen the history of server " + winner.server());
             }
-            isChosen = true;
-            own.setRollCallEpoch(call.knownEpoch());
+            own.setChosen(true, call.knownEpoch());
             right.acceptRollCall(self, winner, configurations.voterIds());
         }
         return impasse;
@@ -208,11 +184,6 @@ final class Verdicts {
                 new Impasse.Side(
                         Answers.serversOf(side), own.answer(true).history().holding()),
                 apart);
-    }
-
-    void onSynchronized() {
-        isChosen = false;
-        own.setRollCallEpoch(0);
     }
 
     // ---- what the operator is told

@@ -56,7 +56,7 @@ final class AcceptingEpoch extends FollowerPhase {
     /// @param currentEpoch empty if the epoch was accepted before, so that the promise must not count again
     private void acknowledgeEpoch(OptionalLong currentEpoch) {
         isAcknowledged = true;
-        boolean isUnproven = context.standing().joining().isUnproven();
+        boolean isUnproven = context.standing().joining().isUnproven(leaderInfo);
         PeerMessage.AckEpoch request = context.standing()
                 .rollbacks()
                 .snapshotRequest(currentEpoch, isUnproven && leaderInfo.lineage() == null);

@@ -15,7 +15,7 @@ final class ReceivingHistory extends LoggingPhase {
     @Override
     public FollowerPhase onEvent(Event event) {
         if (event instanceof Event.SnapshotReceived(LinkId id, var tree) && link.hasId(id)) {
-            boolean keepsFiles = context.standing().joining().abandonHistory(tree.zxid());
+            boolean keepsFiles = context.standing().joining().abandonHistory(leaderInfo, tree.zxid());
             context.membership().proposeFromSnapshot(tree);
             history.install(tree, keepsFiles);
             pipeline.onSnapshotReceived();

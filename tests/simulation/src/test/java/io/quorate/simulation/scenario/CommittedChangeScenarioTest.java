@@ -32,7 +32,7 @@ final class CommittedChangeScenarioTest {
 
     @Test
     void aNewVoterWithALongerHistoryDoesNotCountForTheCandidate() {
-        scenario.allServers().forEach(this::recordNotification);
+        List.of(1, 2, 3, 4, 5).forEach(this::recordNotification);
         scenario.start(2, 3).start(1);
         scenario.install(4, 5);
         scenario.pass(3);

@@ -25,18 +25,21 @@ public record Fork(
 
     /// The lineage of a directory with this record. All directories of one fork get the same id.
     public Lineage lineage(long historyId, long recoveredEpoch) {
+        boolean isRecovery = kind.equals("RECOVERY");
         if (!open) {
-            Ancestry recovered = new Ancestry(List.of(historyId), Zxid.ZERO, recoveredEpoch, 0);
+            // LEADERINFO shows a recovery only in its fork.
+            Ancestry recovered = isRecovery && recoveredEpoch <= firstEpoch
+                    ? new Ancestry(List.of(historyId), baseZxid, firstEpoch, 0)
+                    : new Ancestry(List.of(historyId), Zxid.ZERO, recoveredEpoch, 0);
             return Lineage.shared(historyId)
                     .withZooKeeper()
-                    .withAncestry(recoveredEpoch > 0 ? recovered : Ancestry.NONE);
+                    .withAncestry(recovered.recoveredEpoch() > 0 ? recovered : Ancestry.NONE);
         }
         if (kind.equals("RESTORE")) {
             return written
                     ? Lineage.begin(Origin.ONLY_VOTER, lastEpoch, name + lastEpoch)
                     : Lineage.begin(Origin.RESTORE, lastEpoch, name);
         }
-        boolean isRecovery = kind.equals("RECOVERY");
         Origin ofOwner = isRecovery ? Origin.RECOVERY : Origin.ONLY_VOTER;
         Lineage begun = Lineage.begin(hasBase ? ofOwner : written ? Origin.APART : Origin.SHARED, lastEpoch, name);
         if (isRecovery && (hasBase || recoveredEpoch == firstEpoch)) {
@@ -46,6 +49,23 @@ public record Fork(
         return firstEpoch <= 1 && historyId != 0
                 ? begun.withId(historyId).withZooKeeper()
                 : begun.withAncestry(new Ancestry(List.of(historyId), baseZxid, 0, 0));
+    }
+
+    /// What this record says of a directory in `epoch`. It was saved before its epochs, and only a quorum, or other
+    /// software, moves the directory beyond them.
+    public Fork at(long epoch) {
+        return epoch < firstEpoch
+                ? NONE
+                : new Fork(
+                        name,
+                        kind,
+                        firstEpoch,
+                        lastEpoch,
+                        baseEpoch,
+                        baseZxid,
+                        hasBase,
+                        written,
+                        open && epoch <= lastEpoch);
     }
 
     static Fork read(JuteReader in) {

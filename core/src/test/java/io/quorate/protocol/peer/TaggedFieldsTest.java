@@ -123,7 +123,7 @@ final class TaggedFieldsTest {
         var vote = new Vote(new ServerId(3), Zxid.of(2, 5), 1, 2);
         var plain = new ElectionNotification(ServerState.FOLLOWING, vote, 2, "version=0");
         var history = new HistorySummary(
-                HistorySummary.Condition.INCOMPLETE,
+                HistorySummary.Condition.OUTDATED,
                 2,
                 Zxid.of(2, 5),
                 Zxid.of(2, 8),

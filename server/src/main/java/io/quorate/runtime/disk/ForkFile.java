@@ -19,25 +19,25 @@ public final class ForkFile {
         RosterFile.Content content = new RosterFile(directory.rosterFile()).readContent();
         Roster roster = content.roster();
         Fork fork = read(directory);
-        if (content.hasOrigin() && fork.equals(Fork.NONE)) {
+        Lineage before = roster.lineage();
+        // After a crash in the migration or in a recovery, the roster is newer than the fork.
+        if (content.hasOrigin() && before.aloneEpoch() >= fork.lastEpoch()) {
             return roster;
         }
-        Lineage before = roster.lineage();
         if (directory.progress().read().marks().containsValue(Progress.Mark.ofStandalone(currentEpoch))) {
             return roster.withLineage(Lineage.shared(before.id()).withOrigin(Lineage.Origin.STANDALONE, currentEpoch));
         }
-        boolean isOpen = currentEpoch >= fork.firstEpoch() && currentEpoch <= fork.lastEpoch();
-        if (fork.open() && isOpen) {
-            // After a crash in the migration, the roster has the result already.
-            boolean isMigrated = content.hasOrigin() && before.aloneEpoch() == fork.lastEpoch();
-            return isMigrated ? roster : roster.withLineage(fork.lineage(before.id(), before.recoveredEpoch()));
+        // Damaged files show no epoch.
+        Fork current = directory.damage() == null ? fork.at(currentEpoch) : fork;
+        if (current.open()) {
+            return roster.withLineage(current.lineage(before.id(), before.recoveredEpoch()));
         }
         if (content.hasOrigin() || roster.equals(Roster.EMPTY)) {
             return roster;
         }
         // A server that has only heard of a recovery has no part in it.
         long recoveredEpoch = before.recoveredEpoch();
-        return roster.withLineage(Fork.NONE.lineage(before.id(), currentEpoch < recoveredEpoch ? 0 : recoveredEpoch));
+        return roster.withLineage(current.lineage(before.id(), currentEpoch < recoveredEpoch ? 0 : recoveredEpoch));
     }
 
     /// Saves the lineage in the roster, and removes `fork`.

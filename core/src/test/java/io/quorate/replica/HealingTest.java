@@ -187,8 +187,9 @@ final class HealingTest {
         assertThat(ensemble.tree(2).zxid()).isEqualTo(Zxid.startOf(1).next());
     }
 
+    /// It cannot know that it is new, and not a new disk of a voter that has acknowledged a write.
     @Test
-    void aServerThatWasNeverStartedVotes() {
+    void aServerThatWasNeverStartedDoesNotVote() {
         ensemble = new LockstepEnsemble(3);
         ensemble.guards = HEALING;
         ensemble.startUntilServing(1, 2);
@@ -196,13 +197,15 @@ final class HealingTest {
         ensemble.kill(2);
 
         ensemble.start(3);
-        ensemble.passUntilServing(1, 3);
+        assertNoLeaderIsElected();
 
-        assertThat(ensemble.tree(3).find("/kept")).isNotNull();
+        ensemble.start(2);
+        assertAllHave("/kept");
     }
 
     @Test
     void aMemberThatIsDeclaredNewStillRejoins() {
+        write(3, "/kept");
         ensemble.kill(3);
         lose(2, Loss.EMPTY);
         ensemble.server(2).disk.declaredNew = true;
@@ -280,49 +283,61 @@ final class HealingTest {
     }
 
     @Test
-    void aLostMajorityThatComesBackGivesUpItsHistory() {
-        write(3, "/kept");
-        ensemble.kill(1);
-        write(3, "/lost");
+    void lostServersThatComeBackGiveUpTheirHistory() {
+        recoverWithServer2();
+        ensemble.passUntilServing(1, 2);
 
-        recoverFrom(1);
+        ensemble.start(3);
 
-        ensemble.passUntilServing(1);
         assertAllHave("/kept");
         assertThat(ensemble.tree(3).find("/lost")).isNull();
         assertThat(ensemble.status(3).epoch()).isGreaterThan(RECOVERED_EPOCH);
+        for (long lost = 2; lost <= 3; lost++) {
+            assertThat(ensemble.server(lost).disk.kept).singleElement().matches(tree -> tree.find("/lost") != null);
+        }
     }
 
     @Test
-    void serversThatKnowOfARecoveryNeverElectEachOther() {
-        // The survivor tells the others of the recovery, but never gets to synchronize them.
+    void aRecoveredServerWaitsIfTheLostServersServe() {
+        write(3, "/kept");
+        ensemble.kill(1);
+        write(3, "/later");
+
+        recoverFrom(1);
+
+        assertServer1WaitsWith("/kept");
+        assertAllHave("/later");
+    }
+
+    @Test
+    void aServerThatHasMetAServingRecoveryNeverVotesWithItsHistoryAgain() {
+        recoverWithServer2();
+        ensemble.passUntilServing(1, 2);
         ensemble.onEffect = (_, effect) -> {
             if (effect instanceof Effect.SaveRejoin) {
-                ensemble.stuckDisks.add(1L);
+                ensemble.partition(3, 1, 2);
             }
         };
-        recoverFrom(1);
+        ensemble.start(3);
         ensemble.pass(100);
         ensemble.kill(1, 2, 3);
 
-        ensemble.start(2, 3);
-        ensemble.pass(LONG_ENOUGH_MILLIS);
+        ensemble.start(3);
 
-        assertThat(ensemble.leader()).isNull();
-        assertThat(ensemble.status(2).rejoining().reason()).isEqualTo(Rejoin.SUPERSEDED);
+        assertThat(ensemble.tree(3).find("/lost")).isNotNull();
+        assertThat(ensemble.status(3).rejoining().reason()).isEqualTo(Rejoin.SUPERSEDED);
     }
 
     @Test
     void serversThatCrashBeforeTheyHaveTheRecoveredHistoryStillElectTheSurvivor() {
-        write(3, "/kept");
+        recoverWithServer2();
         ensemble.onEvent = (server, event) -> {
             if (event instanceof Event.EpochsSaved && server.id.value() != 1) {
                 ensemble.stuckDisks.add(server.id.value());
             }
         };
-        recoverFrom(1);
-        ensemble.passUntil(() -> ensemble.stuckDisks.size() == 2);
-        ensemble.kill(2, 3);
+        ensemble.passUntil(() -> ensemble.stuckDisks.contains(2L));
+        ensemble.kill(2);
         ensemble.onEvent = (_, _) -> {};
         ensemble.stuckDisks.clear();
 
@@ -333,46 +348,40 @@ final class HealingTest {
 
     @Test
     void aLossAfterARecoveryCountsAgain() {
-        recoverFrom(1);
-        ensemble.passUntilServing(1);
-        assertAllHave("/zookeeper");
+        recoverWithServer2();
+        ensemble.passUntilServing(1, 2);
+        ensemble.start(3);
+        assertAllHave("/kept");
         ensemble.kill(3);
-        write(1, "/kept");
+        write(1, "/later");
         ensemble.kill(1);
         lose(2, Loss.EMPTY);
 
         ensemble.start(2, 3);
-        ensemble.pass(LONG_ENOUGH_MILLIS);
-
-        assertThat(ensemble.leader()).isNull();
+        assertNoLeaderIsElected();
     }
 
     @Test
-    void aMajorityThatHasBegunAnewStopsWhenASurvivorAppears() {
+    void aSurvivorWaitsIfClientsHaveWrittenToASecondHistory() {
         beginASecondHistory();
 
         ensemble.start(1);
-        ensemble.pass(LONG_ENOUGH_MILLIS);
 
-        assertThat(ensemble.leader()).isNull();
-        assertThat(ensemble.status(1).rejoining().lacksQuorum()).isTrue();
-        recoverFrom(1);
-        assertAllHave("/first");
+        assertServer1WaitsWith("/first");
+        assertAllHave("/second");
+        assertThat(ensemble.tree(1).find("/first")).isNull();
     }
 
     @Test
-    void aSurvivorKeepsItsFilesAndJoinsASecondHistoryThatIsInUse() {
+    void aSurvivorTakesNoPartInTheElectionOfASecondHistory() {
         beginASecondHistory();
         ensemble.kill(2, 3);
-        ensemble.sleep(11 * 60_000);
 
         ensemble.startAll();
-        ensemble.pass(LONG_ENOUGH_MILLIS);
 
+        ensemble.passUntilServing(2, 3);
+        assertServer1WaitsWith("/first");
         assertAllHave("/second");
-        assertThat(ensemble.server(1).disk.kept).singleElement().matches(tree -> tree.find("/first") != null);
-        assertThat(ensemble.reportsOf(1, Effect.Warning.class))
-                .anyMatch(warning -> warning.message().contains("has another history"));
     }
 
     @Test
@@ -386,8 +395,8 @@ final class HealingTest {
         foreign.roster = Roster.of(Lineage.shared(idAt(2) + 2).withAncestry(ancestry));
         write(3, "/later");
         ensemble.start(1);
+        assertServer1WaitsWith("/kept");
         assertAllHave("/later");
-        assertThat(foreign.kept).hasSize(1);
     }
 
     @Test
@@ -419,6 +428,36 @@ final class HealingTest {
         }
         ensemble.passUntilServing(2, 3);
         write(3, "/second");
+    }
+
+    private void assertNoLeaderIsElected() {
+        ensemble.pass(LONG_ENOUGH_MILLIS);
+        assertThat(ensemble.leader()).isNull();
+    }
+
+    /// Servers 2 and 3 serve without an election, and server 1 keeps its znode until the operator's command.
+    private void assertServer1WaitsWith(String path) {
+        long epoch = ensemble.status(3).epoch();
+        ensemble.pass(LONG_ENOUGH_MILLIS);
+
+        assertThat(ensemble.status(3).serving()).isTrue();
+        assertThat(ensemble.status(3).epoch()).isEqualTo(epoch);
+        assertThat(ensemble.status(1).serving()).isFalse();
+        assertThat(ensemble.server(1).disk.recover().tree().find(path)).isNotNull();
+        assertThat(ensemble.reportsOf(1, Effect.ImpasseChanged.class).getLast().impasse())
+                .extracting(Impasse::cause, Impasse::servers)
+                .containsExactly(Impasse.Cause.OTHER_HISTORY, List.of(new ServerId(1)));
+        ensemble.server(1).post(new Event.RejoinRequested());
+    }
+
+    /// Server 2 has a write that server 1 lacks. It elects the recovered server 1, while server 3 is down.
+    private void recoverWithServer2() {
+        write(3, "/kept");
+        ensemble.kill(1);
+        write(3, "/lost");
+        ensemble.kill(2, 3);
+        recoverFrom(1);
+        ensemble.start(2);
     }
 
     private void recoverFrom(long survivor) {

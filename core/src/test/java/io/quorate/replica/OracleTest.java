@@ -64,6 +64,9 @@ class OracleTest {
         long epoch = ensemble.server(2).disk.recover().currentEpoch();
 
         ensemble.start(1);
+        ensemble.run(3000);
+        assertThat(ensemble.status(1).serving()).isFalse();
+        ensemble.server(1).post(new Event.RejoinRequested());
         ensemble.awaitAllServing();
 
         assertThat(ensemble.server(1).disk.recover().currentEpoch()).isEqualTo(epoch);

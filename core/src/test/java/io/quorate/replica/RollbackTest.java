@@ -299,14 +299,36 @@ final class RollbackTest {
         ensemble.startUntilServing(1, 2);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aServerThatHasLostItsProgressOrItsRosterVotes(boolean isRoster) {
+        write(3, "/kept");
+        ensemble.pass(2000);
+        ensemble.kill(1, 2, 3);
+        if (isRoster) {
+            disk(2).roster = Roster.EMPTY;
+        } else {
+            disk(2).progress = Progress.NONE;
+        }
+
+        ensemble.startUntilServing(1, 2);
+    }
+
+    /// Its directory looks like that of a ZooKeeper from another ensemble.
     @Test
-    void aServerThatHasLostItsProgressAndRosterVotes() {
+    void aServerThatHasLostItsProgressAndRosterWaits() {
         write(3, "/kept");
         ensemble.kill(1, 2, 3);
         disk(2).progress = Progress.NONE;
         disk(2).roster = Roster.EMPTY;
 
-        ensemble.startUntilServing(1, 2);
+        ensemble.startAll();
+        ensemble.passUntilServing(1, 3);
+        ensemble.pass(5000);
+        assertThat(ensemble.status(2).serving()).isFalse();
+
+        ensemble.server(2).post(new Event.RejoinRequested());
+        ensemble.passUntilServing(2);
     }
 
     // ---- how often marks are saved and sent

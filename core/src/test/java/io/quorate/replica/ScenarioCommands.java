@@ -50,6 +50,7 @@ final class ScenarioCommands {
                 forEachId(arguments, id -> ensemble.server(id).disk.recoverIn(1000));
             case "restore" ->
                 forEachId(arguments, id -> ensemble.server(id).disk.restore());
+            case "rejoin" -> forEachId(arguments, id -> ensemble.server(id).post(new Event.RejoinRequested()));
             case "isolate" -> forEachId(arguments, ensemble::isolate);
             case "freeze" -> forEachId(arguments, id -> ensemble.server(id).freeze());
             case "thaw" -> forEachId(arguments, id -> ensemble.server(id).thaw());

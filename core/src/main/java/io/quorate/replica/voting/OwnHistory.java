@@ -214,7 +214,8 @@ final class OwnHistory {
         }
         Condition condition = switch (right.reason()) {
             case NONE -> Condition.INTACT;
-            case SUPERSEDED -> Condition.GIVEN_UP;
+            // A leader may count on the accepted epoch before the marker shows that the files are set aside.
+            case SUPERSEDED -> isEmpty() ? Condition.INCOMPLETE : Condition.GIVEN_UP;
             case OUTDATED -> Condition.OUTDATED;
             case EMPTY, DAMAGED -> Condition.INCOMPLETE;
         };

@@ -76,7 +76,8 @@ final class Verdicts {
             right.limitTo(new Supporting(right.reason(), offer.asCandidate(), List.of()));
         } else if (right.reason() == Rejoin.NONE && !isChosen && !membership.isObserver()) {
             // ZooKeeper adopts any higher vote, so a new history sends none before it is sure of its electors.
-            boolean lacksElectors = self.lineage().isNew() && !present.canElect(self);
+            boolean asksOracle = oracle.applies() && answers.voters(_ -> true).isEmpty();
+            boolean lacksElectors = self.lineage().isNew() && !asksOracle && !present.canElect(self);
             right.limitTo(lacksElectors || present.yields(self) ? new Abstaining(Rejoin.NONE) : null);
         }
         Impasse alone = findServerAlone();

@@ -5,6 +5,7 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.snapshot.SnapshotEncoder;
 import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.replica.Impasse;
 import io.quorate.replica.NewSessions;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.Status;
@@ -13,6 +14,7 @@ import io.quorate.simulation.checker.ElectionChecker;
 import io.quorate.simulation.checker.FaultyPeersChecker;
 import io.quorate.simulation.checker.HandOverChecker;
 import io.quorate.simulation.checker.HeldClientsChecker;
+import io.quorate.simulation.checker.LineageTracker;
 import io.quorate.simulation.checker.LostPromiseChecker;
 import io.quorate.simulation.checker.MemoryChecker;
 import io.quorate.simulation.checker.PerServer;
@@ -75,6 +77,7 @@ public final class CheckedWorld {
 
     private final EnsembleSettings setting;
     private final Fingerprint fingerprint = new Fingerprint();
+    private final LineageTracker lineages = new LineageTracker();
     private final Trace trace;
     private final CompositeListener listeners = new CompositeListener();
     private final World world;
@@ -88,6 +91,7 @@ public final class CheckedWorld {
     private Function<Zxid, @Nullable State> proposedStates;
 
     private Consumer<LoggedTxn> commitListener = _ -> {};
+    private @Nullable Rejoins rejoins;
     private boolean hasLostWrites;
     private long transfersMillis;
     private long repliesBeforeRecovery;
@@ -99,7 +103,7 @@ public final class CheckedWorld {
         faults = new FaultInjector(world);
         trace = new Trace(world.scheduler()::nowNanos, TRACED_STEPS);
         // The trace and the fingerprint come first, so that they record a step before a checker throws.
-        listeners.add(trace, fingerprint);
+        listeners.add(trace, fingerprint, lineages);
         RollCallChecker rollCalls = new RollCallChecker(world, faults.data(), this::endChecks);
         listeners.add(rollCalls);
         zabChecker = new ZabChecker(world.config(), setting.tickMillis(), setting.syncLimitTicks(), world.counters());
@@ -235,7 +239,9 @@ public final class CheckedWorld {
             return null;
         }
         Reference next = reference.startingWith(outcome.after());
-        RecoveredHistoryChecker checker = new RecoveredHistoryChecker(next, world.counters());
+        RecoveredHistoryChecker checker =
+                new RecoveredHistoryChecker(next, outcome.lineage(), lineages, world.counters());
+        rejoins = new Rejoins(world, faults, lineages, outcome);
         State before = proposedStates.apply(outcome.before().zxid());
         if (before != null) {
             checker.checkStart(before);
@@ -247,7 +253,7 @@ public final class CheckedWorld {
         recorder = new SessionFilter(history, checker::isNew);
         proposedStates = checker::at;
         listeners.clear();
-        listeners.add(trace, fingerprint, checker);
+        listeners.add(trace, fingerprint, lineages, checker);
         checker.onCommit(checkMemory(next, outcome.after()).andThen(txn -> history.committed(txn.header(), txn.txn())));
         replaced.forEach(server -> recovery.replace(machine(server)));
         return outcome.survivor().id();
@@ -259,7 +265,7 @@ public final class CheckedWorld {
         recorder = _ -> {};
         proposedStates = _ -> null;
         listeners.clear();
-        listeners.add(trace, fingerprint);
+        listeners.add(trace, fingerprint, lineages);
     }
 
     private Machine machine(int server) {
@@ -267,7 +273,8 @@ public final class CheckedWorld {
     }
 
     /// Ends a run: stops all faults and waits until the ensemble has recovered by itself. Only if the servers with
-    /// data are no quorum, an operator recovers it, provided that any history is left.
+    /// data are no quorum, an operator recovers it, provided that any history is left. After a
+    /// recovery, the operator also ends the waits that it may cause.
     ///
     /// @param clients send final requests after the recovery
     /// @throws InvariantViolation if the ensemble does not recover, or a final check fails
@@ -277,7 +284,7 @@ public final class CheckedWorld {
         clients.reconnectQuickly();
         transfersMillis = transfersMillis();
         long giveUpMillis = GIVE_UP_MILLIS + 2L * setting.initLimitTicks() * setting.tickMillis();
-        if (!convergesWithin(giveUpMillis, clients) && faults.data().isMajorityLost()) {
+        if (!convergesWithin(giveUpMillis, clients, () -> {}) && faults.data().isMajorityLost()) {
             world.counters().count("majority lost");
             faults.data().checkDamagedServersGaveUp();
             if (recoverMajority(List.of(), List.of(), false) == null) {
@@ -318,16 +325,25 @@ public final class CheckedWorld {
         long timeoutMillis = RECOVERY_TIMEOUT_MILLIS
                 + transfersMillis
                 + (long) RECOVERY_INIT_LIMITS * setting.initLimitTicks() * setting.tickMillis();
-        if (!convergesWithin(timeoutMillis, clients)) {
+        if (!convergesWithin(timeoutMillis, clients, this::endWaits)) {
             throw Guarantee.I_LIVENESS.violation(
                     "%d ms after the last fault, the servers are not in sync or clients still wait: %s, %s",
-                    timeoutMillis,
-                    world.machines().stream().map(CheckedWorld::describe).toList(),
-                    clients);
+                    timeoutMillis, world.machines().stream().map(this::describe).toList(), clients);
         }
     }
 
-    private boolean convergesWithin(long millis, Clients clients) {
+    private void endWaits() {
+        if (rejoins == null) {
+            return;
+        }
+        if (world.recoveredEpoch() > 0 && rejoins.isRecoveryOutvoted()) {
+            endChecks();
+            new MajorityRecovery(world).abandon();
+        }
+        rejoins.run();
+    }
+
+    private boolean convergesWithin(long millis, Clients clients, Runnable operator) {
         long until = world.scheduler().nowNanos() + TimeUnit.MILLISECONDS.toNanos(millis);
         while (!hasConverged() || !clients.areIdle()) {
             if (world.scheduler().nowNanos() > until) {
@@ -335,6 +351,7 @@ public final class CheckedWorld {
             }
             world.runUntil(world.scheduler().nowNanos() + TimeUnit.MILLISECONDS.toNanos(setting.tickMillis()));
             faults.replaceDisks();
+            operator.run();
         }
         return true;
     }
@@ -379,13 +396,15 @@ public final class CheckedWorld {
         return learners.followers() + learners.nonVoting() + learners.observers();
     }
 
-    private static String describe(Machine machine) {
+    private String describe(Machine machine) {
         if (!machine.isUp()) {
             return machine.id() + " down"
                     + (machine.refusal() == null ? "" : ": " + machine.refusal().getMessage());
         }
         Status status = machine.status();
+        Impasse impasse = lineages.impasseOf(machine.id());
         return "%s %s %s at %s".formatted(machine.id(), status.state(), status.phase(), status.zxid())
-                + (status.rejoining().reason() == Rejoin.NONE ? "" : ", " + status.rejoining());
+                + (status.rejoining().reason() == Rejoin.NONE ? "" : ", " + status.rejoining())
+                + (impasse == null ? "" : ", " + impasse.cause() + " " + impasse.servers());
     }
 }

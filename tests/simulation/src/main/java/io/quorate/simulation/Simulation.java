@@ -15,6 +15,7 @@ import io.quorate.simulation.report.Counters;
 import io.quorate.simulation.world.CrashPoint;
 import io.quorate.simulation.world.Damage;
 import io.quorate.simulation.world.FaultInjector;
+import io.quorate.simulation.world.MajorityRecovery;
 import io.quorate.simulation.world.RandomStreams;
 import io.quorate.simulation.world.World;
 import java.util.ArrayList;
@@ -182,6 +183,9 @@ public final class Simulation {
             if (server != action.number(i)) {
                 replaced.add(server);
             }
+        }
+        if (new MajorityRecovery(world).isRefused(lost)) {
+            return;
         }
         ServerId survivor = checked.recoverMajority(lost, replaced, action.number(1) == 1);
         if (survivor != null) {

@@ -48,7 +48,7 @@ class StormsTest {
             "flipped copy: rejected",
             "flipped copy: recovered",
             "rejoin: files set aside",
-            "rejoin: recognized as a former member",
+            "rejoin: recognized as empty",
             "rejoin: completed",
             "recovery: server joined",
             "recovery: txn committed",

@@ -3,9 +3,9 @@ package io.quorate.simulation.checker;
 import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.peer.HistorySummary;
+import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.protocol.peer.PeerMessage;
-import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
 public final class RecoveredHistoryChecker implements SimulationListener {
 
     private final Zxid start;
+    private final Lineage lineage;
+    private final LineageTracker lineages;
     private final Counters counters;
     private final RoleTracker roles = new RoleTracker();
     private final ReferenceStates states;
@@ -49,7 +51,7 @@ public final class RecoveredHistoryChecker implements SimulationListener {
     /// The servers whose disks have the recovered history.
     private final Set<ServerId> joined = new HashSet<>();
 
-    /// The running servers to which a member has reported the recovery.
+    /// The running servers with a replaced history to which a member has reported that it serves the recovery.
     private final Set<ServerId> informed = new HashSet<>();
 
     /// The new sessions that servers with the recovered history have granted.
@@ -58,7 +60,10 @@ public final class RecoveredHistoryChecker implements SimulationListener {
     private final ConnectionTracker connections = new ConnectionTracker(this::onGranted);
 
     /// @param reference begins with the recovered state; this checker applies committed txns to it
-    public RecoveredHistoryChecker(Reference reference, Counters counters) {
+    /// @param lineage that of the recovered history
+    public RecoveredHistoryChecker(Reference reference, Lineage lineage, LineageTracker lineages, Counters counters) {
+        this.lineage = lineage;
+        this.lineages = lineages;
         start = reference.last();
         this.counters = counters;
         states = new ReferenceStates(reference);
@@ -154,6 +159,11 @@ public final class RecoveredHistoryChecker implements SimulationListener {
         states.stepped(server, event, effects);
         connections.stepped(server, event, effects);
         Tree tree = server.tree();
+        if (!leaders.isEmpty()
+                && isNew(tree.zxid())
+                && lineages.lineageOf(server.id()).origin() == Lineage.Origin.APART) {
+            throw Guarantee.I_RECOVERED.violation("server %s gives up a recovery that has had a leader", server.id());
+        }
         if (!isNew(tree.zxid())) {
             checkAbandoned(server, event);
             return;
@@ -205,14 +215,12 @@ public final class RecoveredHistoryChecker implements SimulationListener {
                     "server %s returns to %s", server.id(), server.tree().zxid());
         }
         if (event instanceof Event.NotificationReceived(ServerId from, var notification)) {
-            onReport(server, from, notification.report());
+            onNotification(server, from, notification);
         } else if (event instanceof Event.FromLeader(var _, PeerMessage.LeaderInfo leader)
                 && leader.newEpoch() < start.epoch()
                 && leaders.isEmpty()) {
             // A majority serves, and the recovery has never had a leader. The operator may have abandoned it.
             informed.remove(server.id());
-        } else if (event instanceof Event.FromLearner(var _, PeerMessage.LearnerInfo info)) {
-            onReport(server, info.server(), info.report());
         }
         if (informed.contains(server.id())) {
             Status status = server.status();
@@ -226,23 +234,15 @@ public final class RecoveredHistoryChecker implements SimulationListener {
         }
     }
 
-    private void onReport(ServerView server, ServerId from, PeerReport report) {
-        if (report.recoveredEpoch() >= start.epoch()
+    /// A recovery that has not served may be an abandoned drill, so it must not stop a majority.
+    private void onNotification(ServerView server, ServerId from, ElectionNotification notification) {
+        if (notification.report().recoveredEpoch() >= start.epoch()
+                && notification.state() != ServerState.LOOKING
                 && server.configurations().member(from) != null
-                && !isBystander(server, from, report)) {
+                && server.tree().zxid().isAfter(Zxid.ZERO)
+                && lineage.ids().contains(lineages.lineageOf(server.id()).id())) {
             informed.add(server.id());
         }
-    }
-
-    /// Such a server would report the same after an abandoned drill, so it must not stop a majority.
-    private boolean isBystander(ServerView server, ServerId from, PeerReport report) {
-        HistorySummary theirs = report.history();
-        boolean lacksRecovery = theirs != null && theirs.epoch() < start.epoch();
-        return server.configurations().isVoter(from)
-                ? lacksRecovery
-                        && roles.before(server.id()).broadcasting()
-                        && !server.configurations().current().isQuorum(List.of(server.id()))
-                : lacksRecovery;
     }
 
     /// A read-only server cannot know whether a session has ended.

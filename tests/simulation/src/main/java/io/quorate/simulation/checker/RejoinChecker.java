@@ -3,6 +3,7 @@ package io.quorate.simulation.checker;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
@@ -48,6 +49,10 @@ public final class RejoinChecker implements SimulationListener {
     // Hash order cannot affect a run: nothing depends on the order of these.
     private final Map<ServerId, Loss> losses = new HashMap<>();
     private final Set<ServerId> everDamaged = new HashSet<>();
+
+    /// The servers that have given up their vote before they had any txn.
+    private final Set<ServerId> newcomers = new HashSet<>();
+
     private final Set<ServerId> rejoining = new HashSet<>();
 
     /// The rejoining servers that have begun to receive a leader's history, and what their disks held before.
@@ -103,7 +108,10 @@ public final class RejoinChecker implements SimulationListener {
     }
 
     private void begin(ServerId server, Rejoin reason) {
-        if (!everDamaged.contains(server) || reason == Rejoin.SUPERSEDED) {
+        boolean hasCause = reason == Rejoin.EMPTY
+                ? everDamaged.contains(server) || newcomers.contains(server)
+                : everDamaged.contains(server) && reason != Rejoin.SUPERSEDED;
+        if (!hasCause) {
             throw Guarantee.I_REJOIN.violation("server %s is rejoining without a cause: %s", server, reason);
         }
         rejoining.add(server);
@@ -125,13 +133,9 @@ public final class RejoinChecker implements SimulationListener {
             if (effect instanceof Effect.KeepLostWrites) {
                 throw Guarantee.I_REJOIN.violation(
                         "server %s emits %s, but no committed txn is lost", view.id(), effect);
-            } else if (effect instanceof Effect.SaveRejoin(Rejoin reason)
-                    && reason != Rejoin.NONE
-                    && everDamaged.isEmpty()) {
-                begin(view.id(), reason);
             }
         }
-        if (view.isForeign() || everDamaged.isEmpty()) {
+        if (view.isForeign()) {
             return;
         }
         TrackedServer server = zab.server(view.id());
@@ -144,7 +148,7 @@ public final class RejoinChecker implements SimulationListener {
                     server.id(), new Position(disk.history().zxid(), disk.acceptedEpoch(), disk.currentEpoch()));
             checkMarkerComesFirst(server, effects);
         } else if (event instanceof Event.NotificationReceived(ServerId from, var notification)) {
-            checkRecognized(view, server, from, notification, effects);
+            checkRecognized(server, from, notification, effects);
         }
         EnsembleConfig config = server.configFiles.current().current();
         for (Effect effect : effects) {
@@ -166,25 +170,22 @@ public final class RejoinChecker implements SimulationListener {
 
     // ---- the rejoining server
 
-    /// An empty server that reads its own id in a member's list must begin to rejoin, unless another voter is in every
-    /// quorum.
+    /// An empty voter must begin to rejoin when another voter reports a txn. It cannot know whether it is new.
     private void checkRecognized(
-            ServerView view,
-            TrackedServer server,
-            ServerId from,
-            ElectionNotification notification,
-            List<Effect> effects) {
+            TrackedServer server, ServerId from, ElectionNotification notification, List<Effect> effects) {
         Configurations known = server.configFiles.current();
-        if (view.looksNew()
+        HistorySummary theirs = notification.report().history();
+        if (heals
+                && server.disk.history().zxid().equals(Zxid.ZERO)
                 && !rejoining.contains(server.id())
-                && server.disk.acceptedEpoch() == 0
+                && server.disk.currentEpoch() == 0
                 && server.disk.pendingCommands() == 0
-                && known.member(from) != null
+                && known.isVoter(from)
                 && known.isVoter(server.id())
-                && notification.report().enrolledVoters().contains(server.id())
-                && known.voterIds().stream().noneMatch(known::isIndispensable)
+                && theirs != null
+                && theirs.hasTxns()
                 && effects.stream().noneMatch(Effect.SaveRejoin.class::isInstance)) {
-            throw Guarantee.I_REJOIN.violation("server %s is empty, and ignores that server %s knows it", server, from);
+            throw Guarantee.I_REJOIN.violation("server %s is empty, and ignores that server %s has txns", server, from);
         }
     }
 
@@ -226,11 +227,12 @@ public final class RejoinChecker implements SimulationListener {
         } else if (reason == Rejoin.DAMAGED) {
             checkSetAside(server, event);
         } else if (!rejoining.contains(server.id())) {
+            if (server.disk.history().zxid().equals(Zxid.ZERO)) {
+                newcomers.add(server.id());
+            }
             begin(server.id(), reason);
             counters.count(
-                    reason == Rejoin.OUTDATED
-                            ? "rejoin: recognized as an older copy"
-                            : "rejoin: recognized as a former member");
+                    reason == Rejoin.OUTDATED ? "rejoin: recognized as an older copy" : "rejoin: recognized as empty");
         }
     }
 
@@ -272,7 +274,7 @@ public final class RejoinChecker implements SimulationListener {
 
     private void checkCannotRejoin(TrackedServer server, List<ServerId> withoutData) {
         QuorumRule voters = new QuorumRule(server.configFiles.current().current());
-        if (!everDamaged.containsAll(withoutData)
+        if (!withoutData.stream().allMatch(other -> everDamaged.contains(other) || newcomers.contains(other))
                 || voters.isQuorum(zab.servers(), other -> !withoutData.contains(other.id()))) {
             throw Guarantee.I_REJOIN.violation("server %s gives up, as servers %s have no data", server, withoutData);
         }

@@ -1,11 +1,13 @@
 package io.quorate.simulation.world;
 
 import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Rejoin;
 import io.quorate.simulation.report.Guarantee;
 import io.quorate.storage.memory.BitFlip;
+import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -134,6 +136,9 @@ public final class DataLoss {
             // The second fault hides the first, as when a damaged file is deleted.
             return SkipReason.HIDES_DAMAGE;
         }
+        if (hasLostItsId(after) && !hasLostItsId(before)) {
+            return SkipReason.LOST_ID;
+        }
         if (kind == Damage.DELETED
                 && !machine.mayHeal(machine.storedConfigurations())
                 && after.currentEpoch() < before.currentEpoch()) {
@@ -156,6 +161,11 @@ public final class DataLoss {
                 && machine.diskState().isIntact()
                 && world.operatorView().newest().isQuorum(ids(other -> other != machine && hasLogged(other, before)));
         return isHarmless ? null : SkipReason.LOOKS_LIKE_CRASH;
+    }
+
+    /// Without its id, only the record of its epochs shows that a directory is of this ensemble.
+    private static boolean hasLostItsId(Recovered found) {
+        return found.roster().lineage().id() == 0 && found.progress().epochs().isEmpty();
     }
 
     /// An epoch file that has lost digits has no checksum. A server that may heal must notice that
@@ -248,7 +258,7 @@ public final class DataLoss {
                 || skipIf(!isOnlyHealingServers(), OLDER_COPY, SkipReason.NO_HEALING)
                 || skipIf(!members.isVoter(machine.id()), OLDER_COPY, SkipReason.NO_VOTER)
                 || skipIf(
-                        !ids(DataLoss::wouldStartAsVoter).containsAll(members.voterIds()),
+                        !ids(this::wouldStartAsVoter).containsAll(members.voterIds()),
                         OLDER_COPY,
                         SkipReason.OTHER_LOSS)
                 || skip(OLDER_COPY, whyNotTolerated(machine))
@@ -280,36 +290,31 @@ public final class DataLoss {
         return world.machines().stream().anyMatch(Machine::looksNew);
     }
 
-    /// Whether each quorum with one of the empty servers also has a server that knows it as a former member.
+    /// Whether each quorum has a server with a txn, which makes the empty ones abstain.
     private boolean wouldBeRecognized(Predicate<Machine> isEmpty) {
-        for (Machine empty : world.machines()) {
-            if (isEmpty.test(empty)) {
-                List<ServerId> unaware = ids(other -> isEmpty.test(other) || !knows(other, empty));
-                if (world.operatorView().newest().isQuorum(unaware)
-                        || world.machines().stream()
-                                .anyMatch(any -> any.storedConfigurations().isQuorumOfEither(unaware))) {
-                    return false;
-                }
-            }
+        if (ids(isEmpty).isEmpty()) {
+            return true;
         }
-        return true;
+        List<ServerId> unaware = ids(other -> isEmpty.test(other) || !hasDurableTxn(other));
+        return !world.operatorView().newest().isQuorum(unaware)
+                && world.machines().stream()
+                        .noneMatch(any -> any.storedConfigurations().isQuorumOfEither(unaware));
     }
 
-    private boolean knows(Machine machine, Machine former) {
-        Recovered found = machine.diskState().isIntact() ? machine.tryReload() : null;
-        return found != null
-                && found.currentEpoch() > 0
-                && found.roster().lineage().recoveredEpoch() == world.recoveredEpoch();
+    private static boolean hasDurableTxn(Machine machine) {
+        if (!machine.diskState().isIntact() || machine.tryReload() == null) {
+            return false;
+        }
+        FaultyDisk durable = machine.disk().copy();
+        durable.crash(machine.random(), FaultyDisk.Unsynced.LOST);
+        Recovered found = machine.isForeign() ? machine.reload() : machine.reloadFrom(durable);
+        return found.tree().zxid().isAfter(Zxid.ZERO);
     }
 
     /// Null if the ensemble must stay available, and lose nothing, when `victim` loses its data.
     private @Nullable SkipReason whyNotTolerated(Machine victim) {
         if (hasRolledBackServer()) {
             return SkipReason.OTHER_LOSS;
-        }
-        if (world.recoveredEpoch() > 0 && !wouldBeRecognized(victim::equals)) {
-            // A server that does not know whether it has taken part in the recovered history votes for it.
-            return SkipReason.NO_WITNESS;
         }
         List<ServerId> intact = ids(other -> other != victim && wouldStartAsVoter(other));
         if (!isOnlyHealingServers()) {
@@ -369,9 +374,16 @@ public final class DataLoss {
         }
     }
 
-    /// A server that has caught up may have stopped before it removed its marker.
-    private static boolean wouldStartAsVoter(Machine machine) {
-        return machine.diskState().isIntact() && !isWithoutData(machine);
+    /// A server that has caught up may have stopped before it removed its marker. A healing server that has never had
+    /// a leader abstains as soon as another one has a txn.
+    private boolean wouldStartAsVoter(Machine machine) {
+        if (!machine.diskState().isIntact()) {
+            return false;
+        }
+        Recovered found = machine.tryReload();
+        boolean heals = world.setting().guards().healsFromPeers() && !machine.isForeign();
+        boolean isAbstaining = machine.isUp() && machine.status().rejoining().reason() != Rejoin.NONE;
+        return found == null || (found.mayVote() && !isAbstaining && (!heals || found.currentEpoch() > 0));
     }
 
     private static boolean isWithoutData(Machine machine) {

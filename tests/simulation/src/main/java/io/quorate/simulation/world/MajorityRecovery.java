@@ -1,18 +1,19 @@
 package io.quorate.simulation.world;
 
+import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.peer.Lineage;
+import io.quorate.replica.Recovered;
+import io.quorate.replica.Rejoin;
 import io.quorate.runtime.survivor.RecoveredMembers;
 import io.quorate.runtime.survivor.Survivor;
 import io.quorate.simulation.report.Guarantee;
 import io.quorate.storage.StorageFailure;
-import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.memory.FaultyDisk;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TtlForms;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -26,14 +27,29 @@ public final class MajorityRecovery {
 
     /// @param before the survivor's history
     /// @param after the state with which the new history begins
-    public record Outcome(Machine survivor, Tree before, Tree after, EnsembleConfig config) {}
+    public record Outcome(Machine survivor, Tree before, Tree after, EnsembleConfig config, Lineage lineage) {}
 
-    private record Candidate(Machine machine, long currentEpoch, long highestEpoch, Tree tree) {}
+    private record Candidate(Machine machine, long currentEpoch, long highestEpoch, Tree tree, long id) {}
 
     private final World world;
 
     public MajorityRecovery(World world) {
         this.world = world;
+    }
+
+    /// Whether the command would refuse, because the servers that are not `lost` are a quorum with one history.
+    public boolean isRefused(List<Integer> lost) {
+        List<ServerId> withData = world.machines().stream()
+                .filter(machine -> !lost.contains((int) machine.id().value()) && machine.isUp())
+                .filter(machine -> machine.status().rejoining().reason() == Rejoin.NONE)
+                .filter(machine -> machine.tree().zxid().epoch() >= Math.max(1, world.recoveredEpoch()))
+                .map(Machine::id)
+                .toList();
+        boolean isRefused = world.operatorView().newest().isQuorum(withData);
+        if (isRefused) {
+            SkipReason.NOT_LOST.count(world, "recovery");
+        }
+        return isRefused;
     }
 
     /// Leaves the survivor and the lost servers stopped. The other servers keep running.
@@ -65,35 +81,43 @@ public final class MajorityRecovery {
         Machine survivor = newest.machine();
         survivor.kill("stopped for a recovery");
         survivor.endAllFaults();
-        EnsembleConfig members = survivor.storedConfigurations().current();
+        Survivor.Ensemble ensemble = survey(survivor, all);
         Tree before = Objects.requireNonNull(inspect(survivor)).tree();
-        EnsembleConfig config = recoverUnlessPowerFails(survivor, members, alone);
+        EnsembleConfig config = recoverUnlessPowerFails(survivor, ensemble, alone);
         if (config == null) {
             // The power failure may have taken txns that the survivor had not flushed.
             Tree left = Objects.requireNonNull(inspect(survivor)).tree();
             before = left.zxid().isAfter(before.zxid()) ? before : left;
-            config = recoverOnce(survivor, members, alone);
+            config = recoverOnce(survivor, ensemble, alone);
         }
-        if (!config.isQuorum(List.of(survivor.id()))) {
-            removeFork(survivor);
-        }
-        Tree after = survivor.reload().tree();
+        Recovered recovered = survivor.reload();
+        Tree after = recovered.tree();
         all.forEach(one -> checkIsAbove(after.zxid(), one));
         world.onRecovery(after.zxid().epoch(), config);
         world.machines().forEach(machine -> machine.diskState().onRecovery(machine == survivor));
         world.count("operator: recovery");
-        return new Outcome(survivor, before, after, config);
+        return new Outcome(survivor, before, after, config, recovered.roster().lineage());
     }
 
-    /// Leaves the files of a recovery by release 0.5.0, which always wins. The checkers of a storm expect that. The
-    /// random operator covers a recovery that needs electors, and that the lost servers may outvote.
-    private void removeFork(Machine survivor) {
-        try {
-            survivor.disk().deleteDurably(Machine.DATA.resolve("version-2").resolve(DataDirectory.FORK));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        world.count("operator: recovery as by an earlier release");
+    /// What the command learns from the members that run.
+    private static Survivor.Ensemble survey(Machine survivor, List<Candidate> all) {
+        EnsembleConfig members = survivor.storedConfigurations().current();
+        List<Candidate> seen = all.stream()
+                .filter(one -> one.machine().isUp() && one.currentEpoch() > 0)
+                .filter(one -> members.member(one.machine().id()) != null)
+                .toList();
+        long seenEpoch = seen.stream().mapToLong(Candidate::currentEpoch).max().orElse(0);
+        return new Survivor.Ensemble(
+                survivor.id(),
+                members,
+                seenEpoch,
+                seen.stream().map(Candidate::id).toList());
+    }
+
+    /// The operator gives up the recovered history, because other servers have served without it.
+    public void abandon() {
+        world.onRecoveryAbandoned();
+        world.count("operator: recovery abandoned");
     }
 
     /// Gives a lost server an empty disk, without `db.autocreate=false`.
@@ -118,7 +142,8 @@ public final class MajorityRecovery {
                     machine,
                     files.currentEpoch(),
                     files.highestEpoch(),
-                    files.history().tree());
+                    files.history().tree(),
+                    files.lineage().id());
         } catch (StorageFailure _) {
             return null;
         }
@@ -128,12 +153,13 @@ public final class MajorityRecovery {
         return Survivor.open(disk, Machine.DATA, Machine.LOGS, world.setting().storage(), TtlForms.MARKED);
     }
 
-    private @Nullable EnsembleConfig recoverUnlessPowerFails(Machine machine, EnsembleConfig members, boolean alone) {
+    private @Nullable EnsembleConfig recoverUnlessPowerFails(
+            Machine machine, Survivor.Ensemble ensemble, boolean alone) {
         FaultyDisk disk = machine.disk();
         disk.restartProcess();
         disk.losePowerDuringOperation(1 + machine.random().nextInt(MAX_OPERATIONS));
         try {
-            EnsembleConfig config = recoverOnce(machine, members, alone);
+            EnsembleConfig config = recoverOnce(machine, ensemble, alone);
             machine.disarmDisk();
             return config;
         } catch (FaultyDisk.PowerLost _) {
@@ -144,11 +170,11 @@ public final class MajorityRecovery {
     }
 
     /// The operator knows of earlier recoveries, but not how many elections the lost servers have held.
-    private EnsembleConfig recoverOnce(Machine machine, EnsembleConfig members, boolean alone) {
+    private EnsembleConfig recoverOnce(Machine machine, Survivor.Ensemble ensemble, boolean alone) {
+        EnsembleConfig members = ensemble.members();
         Survivor files = open(machine.disk());
         long epoch = files.nextEpoch(machine.id(), world.recoveredEpoch());
         long wallMillis = machine.clock().wallMillis();
-        var ensemble = new Survivor.Ensemble(machine.id(), members, 0, List.of());
         if (!world.setting().membership().reconfigurable()) {
             files.recover(epoch, ensemble, wallMillis, () -> {});
             return members;

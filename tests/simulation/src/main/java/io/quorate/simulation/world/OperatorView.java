@@ -21,6 +21,7 @@ public final class OperatorView {
     private final Map<ServerId, Integer> moves = new HashMap<>();
     private final Map<ServerId, Integer> portChanges = new HashMap<>();
     private EnsembleConfig newest;
+    private long abandonedVersion = Long.MAX_VALUE;
 
     OperatorView(World world) {
         this.world = world;
@@ -58,9 +59,17 @@ public final class OperatorView {
 
     /// Records a configuration that is active on some server.
     void observe(EnsembleConfig config) {
-        if (config.version() > newest.version()) {
+        if (config.version() > newest.version() && config.version() != abandonedVersion) {
             newest = config;
         }
+    }
+
+    /// The configuration with this version is of a recovery that the operator has abandoned.
+    void forget(long version) {
+        abandonedVersion = version;
+        newest = world.config();
+        world.machines()
+                .forEach(machine -> observe(machine.storedConfigurations().current()));
     }
 
     private static EnsembleConfig parse(String text) {

@@ -12,6 +12,7 @@ enum SkipReason {
     NO_FILE("there is no such file"),
     NO_COPY("there is no copy"),
     FAULTS_ENDED("the storm is over"),
+    NOT_LOST("the running servers are a quorum"),
     NOT_REACHED("the server has not reached that point"),
 
     // Exemptions.
@@ -28,6 +29,7 @@ enum SkipReason {
     COPY_WITHOUT_HISTORY("the copy has no whole history"),
     NO_WITNESS("a quorum would not know of the loss"),
     HIDES_DAMAGE("it hides earlier damage"),
+    LOST_ID("no file would show the history's id"),
     EPOCH_FILE("the epoch file looks valid"),
     LOOKS_LIKE_CRASH("it looks like an interrupted write");
 

@@ -1,6 +1,7 @@
 package io.quorate.simulation.world;
 
 import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.ConnectionId;
 import io.quorate.simulation.report.Counters;
@@ -109,7 +110,7 @@ public final class World implements ClientNetwork {
                 .orElseGet(() -> machines.firstEntry().getValue());
     }
 
-    /// The epoch with which the latest recovery began; 0 if there was none.
+    /// The epoch with which the latest recovery began; 0 if there was none, or the operator has abandoned it.
     public long recoveredEpoch() {
         return recoveredEpoch;
     }
@@ -117,6 +118,11 @@ public final class World implements ClientNetwork {
     void onRecovery(long epoch, EnsembleConfig members) {
         recoveredEpoch = epoch;
         operatorView.observe(members);
+    }
+
+    void onRecoveryAbandoned() {
+        operatorView.forget(Zxid.startOf(recoveredEpoch).value());
+        recoveredEpoch = 0;
     }
 
     public void setInterceptor(Interceptor interceptor) {

@@ -105,9 +105,11 @@ public record Lineage(long id, Origin origin, long aloneEpoch, boolean hasHadZoo
         return ancestry.recoveredEpoch;
     }
 
-    /// This history's id, and then its former ones.
+    /// This history's id, and then its former ones. A standalone server has the id 0 too, but shares it with no other.
     public List<Long> ids() {
-        return Stream.concat(Stream.of(id), ancestry.formerIds.stream()).toList();
+        boolean isUnnamed = id == 0 && origin == Origin.STANDALONE && !hasHadZooKeeper;
+        return Stream.concat(isUnnamed ? Stream.of() : Stream.of(id), ancestry.formerIds.stream())
+                .toList();
     }
 
     /// Whether this history has parted from `other` with all txns up to `txn`.

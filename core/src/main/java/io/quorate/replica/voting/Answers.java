@@ -44,10 +44,8 @@ final class Answers {
         }
         // A vote for a new history shows that history, and not ZooKeeper's own.
         Answer candidate = leader.equals(own.server()) ? own : of(leader);
-        if (answer.isZooKeeper()
-                && before != null
-                && candidate != null
-                && candidate.lineage().isNew()) {
+        boolean isEcho = candidate != null && candidate.lineage().isNew();
+        if (answer.isZooKeeper() && isEcho && before != null) {
             answer = before.answer();
         }
         EnsembleConfig theirs = answer.lineage().isNew() ? membership.tryParse(notification.config()) : null;
@@ -89,7 +87,7 @@ final class Answers {
         return all;
     }
 
-    /// The voters that lead or follow as `leader` says, beginning with it.
+    /// That leader, and then the voters that follow it.
     List<Answer> sideOf(ServerId leader) {
         return voters(peer -> !peer.isLooking() && peer.leader().equals(leader)).stream()
                 .sorted(Comparator.comparing(answer -> !answer.server().equals(leader)))

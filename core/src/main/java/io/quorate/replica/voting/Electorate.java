@@ -59,14 +59,17 @@ record Electorate(Configurations configurations, List<Answer> voters, boolean ma
             case SEED, ONLY_VOTER ->
                 mayBeginByMajority
                         && !elector.hasHistory()
-                        && voters.stream()
-                                .filter(other ->
-                                        other.hasHistory() || other.history().isDamaged())
-                                .allMatch(other -> other.lineage().isNew() && !other.isForeignTo(candidate));
+                        && voters.stream().allMatch(other -> isEmptyOrCopyOf(other, candidate));
             case SHARED -> candidate.lineage().recoveredEpoch() > 0 && wasJoining(elector, candidate);
             // The operator may have meant a restore to replace only that server's files.
             case RESTORE, STANDALONE, APART -> false;
         };
+    }
+
+    private static boolean isEmptyOrCopyOf(Answer voter, Answer seed) {
+        return voter.hasHistory()
+                ? voter.lineage().isNew() && !voter.isForeignTo(seed)
+                : !voter.history().isDamaged();
     }
 
     /// A voter keeps what it has gained since `quorate recover` looked, and a history that has a quorum after all.

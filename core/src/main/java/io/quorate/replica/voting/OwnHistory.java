@@ -97,7 +97,7 @@ final class OwnHistory {
         }
     }
 
-    private boolean isQuorumAlone() {
+    boolean isQuorumAlone() {
         return membership.config().isQuorum(List.of(settings.self()));
     }
 
@@ -229,7 +229,8 @@ final class OwnHistory {
             case EMPTY -> Condition.INCOMPLETE;
             case OUTDATED -> Condition.OUTDATED;
             case DAMAGED -> Condition.DAMAGED;
-            case SUPERSEDED -> Condition.GIVEN_UP;
+            // A leader may count on the accepted epoch before the marker shows that the files are set aside.
+            case SUPERSEDED -> isEmpty() ? Condition.INCOMPLETE : Condition.GIVEN_UP;
         };
         boolean isDamaged = condition == Condition.DAMAGED;
         Zxid last = isDamaged ? readable : history.lastLogged();

@@ -4,6 +4,7 @@ import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.Lineage;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.PeerReport;
@@ -28,13 +29,14 @@ import io.quorate.replica.voting.VotingState.Voting;
 import io.quorate.session.LocalSessions;
 import io.quorate.zab.election.Election;
 import io.quorate.zab.quorum.Configurations;
+import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Exchanges reports with the other servers, and derives this server's {@link VotingState} from them. If a method
-/// returns that the state has changed, its caller must look for a leader again.
+/// Exchanges reports with the other servers, and derives this server's {@link VotingState} from them. A method for an
+/// event returns whether the state has changed, so that its caller must look for a leader again.
 ///
 /// A vote counts only if the server is also a voter of the active or the proposed configuration, so never that of an
 /// observer. `Eligibility` and `VoteOrder` decide who can be elected.
@@ -106,9 +108,8 @@ public final class Standing {
     public void start() {
         own.onStart();
         // Weights that make an empty server a quorum are left over from a recovery.
-        boolean hasLeftOverWeights = Membership.hasVersion(membership.config())
-                && membership.config().voterIds().size() > 1
-                && membership.config().isQuorum(List.of(self));
+        EnsembleConfig config = membership.config();
+        boolean hasLeftOverWeights = Membership.hasVersion(config) && config.voters() > 1 && own.isQuorumAlone();
         if (rollbacks.isEnabled() && isEmptyVoter() && (!verdicts.mayBeginByMajority() || hasLeftOverWeights)) {
             right.awaitRollCall();
         }
@@ -146,7 +147,6 @@ public final class Standing {
 
     // ---- the reports of the others
 
-    /// @return whether the state has changed
     public boolean onNotification(ServerId from, ElectionNotification notification) {
         VotingState before = state();
         reports.onReport(from, notification.report(), clock.wallMillis());
@@ -162,7 +162,6 @@ public final class Standing {
         return !state().equals(before);
     }
 
-    /// @return whether the state has changed
     public boolean onLearnerInfo(PeerMessage.LearnerInfo info) {
         VotingState before = state();
         reports.onReport(info.server(), info.report(), clock.wallMillis());
@@ -187,9 +186,11 @@ public final class Standing {
     }
 
     private boolean isEmptyVoter() {
-        return right.reason() == Rejoin.NONE
-                && own.isEmpty()
-                && membership.configurations().isVoter(self);
+        return right.reason() == Rejoin.NONE && own.isEmpty() && isVoter(self);
+    }
+
+    private boolean isVoter(ServerId server) {
+        return membership.configurations().isVoter(server);
     }
 
     private void obeyRecovery(Answer sender, PeerReport theirs) {
@@ -208,19 +209,18 @@ public final class Standing {
         if (sender == null) {
             return;
         }
+        Lineage lineage = sender.lineage();
         if (!isForeign
-                && own.lineage().id() == sender.lineage().id()
-                && sender.lineage().hasHadZooKeeper()) {
+                && lineage.hasHadZooKeeper()
+                && lineage.id() == own.lineage().id()) {
             own.onZooKeeperHasCopy();
         }
         // A server that has its leader's history ignores its mark, because it lacks nothing.
         Progress.Mark mark = isForeign || progress == null || isServing ? Progress.Mark.NONE : progress.markOf(self);
         boolean hasLostTxns = marks.takeProofOfRollback(mark) && right.reason() == Rejoin.NONE && !right.isConfirmed();
-        boolean hasData = membership.configurations().isVoter(from)
-                && (sender.history().isGivenUp()
-                        ? sender.history().written()
-                        : sender.history().hasTxns());
-        if (isEmptyVoter() && (hasData || hasLostTxns)) {
+        HistorySummary summary = sender.history();
+        boolean hasData = summary.isGivenUp() ? summary.written() : summary.hasTxns();
+        if (isEmptyVoter() && (hasLostTxns || (hasData && isVoter(from)))) {
             right.abstain(Rejoin.EMPTY);
             outbox.explain(Sentence.of("is empty, and %s has data: votes once it has a leader's history", from));
         } else if (hasLostTxns && !own.isEmpty()) {
@@ -234,8 +234,6 @@ public final class Standing {
     // ---- the verdict
 
     /// Call after each step.
-    ///
-    /// @return whether the state has changed
     public boolean review() {
         VotingState before = state();
         if (hasNews || election.isSearching()) {
@@ -261,11 +259,10 @@ public final class Standing {
         } else if (rollbacks.isEnabled() && isLeading && verdicts.mustLeaderStop()) {
             right.limitTo(new Abstaining(right.reason()));
         } else if (rollbacks.isEnabled() && isServing) {
-            ServerId leader = election.vote().leader();
             if (own.lineage().id() == 0) {
-                own.name(answers.sideOf(leader), isLeading);
+                own.name(answers.sideOf(election.vote().leader()), isLeading);
             }
-            impasse = verdicts.whileServing(leader);
+            impasse = verdicts.whileServing();
         }
         if (impasse == null && hasWrongTree && isLooking) {
             impasse = new Impasse(Impasse.Cause.WRONG_TREE, List.of(self), self, history.lastLogged());
@@ -274,8 +271,6 @@ public final class Standing {
     }
 
     /// The operator's `quorate rejoin`.
-    ///
-    /// @return whether the state has changed
     public boolean onRejoinRequested() {
         boolean waits = impasse != null && election.isSearching() && impasse.awaitsRejoinOf(self);
         boolean isDone = waits || right.reason() == Rejoin.SUPERSEDED;
@@ -290,10 +285,8 @@ public final class Standing {
 
     /// Whether this server must ignore a notification, as an election with it would overwrite one of two histories.
     public boolean ignores(ServerId from, ElectionNotification notification) {
-        if (!rollbacks.isEnabled()
-                || !election.isSearching()
-                || !membership.configurations().isVoter(from)
-                || notification.vote().zxid().equals(Zxid.UNKNOWN)) {
+        boolean isVote = isVoter(from) && !notification.vote().zxid().equals(Zxid.UNKNOWN);
+        if (!rollbacks.isEnabled() || !election.isSearching() || !isVote) {
             return false;
         }
         Answer candidate = answers.of(notification.vote().leader());

@@ -1,6 +1,5 @@
 package io.quorate.replica.voting;
 
-import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.Lineage.Origin;
 import io.quorate.replica.Impasse;
@@ -53,38 +52,35 @@ record Verdicts(
             right.limitTo(new Supporting(right.reason(), offer.asCandidate(), List.of()));
         } else if (right.reason() == Rejoin.NONE && !own.isChosen() && !membership.isObserver()) {
             // ZooKeeper adopts any higher vote, so a new history sends none before it is sure of its electors.
-            boolean lacksElectors = self.lineage().isNew() && !present.canElect(self);
+            boolean asksOracle = oracle.applies() && answers.voters(_ -> true).isEmpty();
+            boolean lacksElectors = self.lineage().isNew() && !asksOracle && !present.canElect(self);
             right.limitTo(lacksElectors || present.yields(self) ? new Abstaining(Rejoin.NONE) : null);
         }
         Impasse alone = findServerAlone();
         return alone == null ? impasse : alone;
     }
 
-    /// The servers that this one would have to join. A server that is a quorum alone counts too if it continues this
-    /// history, or its former followers would elect a second leader. Only a recovery stops an ensemble in use.
+    /// The servers that this one would have to join; empty if there are none.
     private List<Answer> servingSide() {
         List<Answer> side = answers.servingSide(oracle.applies());
-        if (!side.isEmpty()) {
-            return side;
-        }
+        return side.isEmpty() ? answers.voters(peer -> peer.servesAlone() && isAwaited(peer.answer())) : side;
+    }
+
+    /// Whether an election would give a second leader beside an only voter. A stray one must not stop an ensemble.
+    private boolean isAwaited(Answer alone) {
         Answer self = own.answer();
-        return answers.voters(Peer::servesAlone).stream()
-                .filter(other -> other.isUsed()
-                        && (!self.isUsed()
-                                || membership.configurations().isIndispensable(other.server())
-                                || other.lineage().origin() == Origin.RECOVERY
-                                || (!marks.hasSynchronized()
-                                        && other.lineage()
-                                                .continues(
-                                                        self.lineage(),
-                                                        self.history().last()))))
-                .limit(1)
-                .toList();
+        Zxid last = self.history().last();
+        return alone.isUsed()
+                && alone.isForeignTo(self)
+                && (!self.isUsed()
+                        || alone.lineage().origin() == Origin.RECOVERY
+                        || membership.configurations().isIndispensable(alone.server())
+                        || (!marks.hasSynchronized() && alone.lineage().continues(self.lineage(), last)));
     }
 
     /// Compares this server's history with the one that serves, and returns the impasse if it must wait.
     private @Nullable Impasse meet(List<Answer> side) {
-        if (side.isEmpty() || membership.config().isQuorum(List.of(own.answer().server()))) {
+        if (side.isEmpty() || own.isQuorumAlone()) {
             return null;
         }
         // If ZooKeeper leads, only its followers know the id.
@@ -107,8 +103,7 @@ record Verdicts(
             // The majority was not lost after all. The recovery would overrule it in its next election.
             own.setApart();
         }
-        return waiting(
-                new Impasse.Side(Answers.serversOf(side), served.history().holding()), List.of(own.answer(true)));
+        return waiting(side, served, List.of(own.answer(true)));
     }
 
     /// Each epoch of a history was accepted by a quorum, so some server of every quorum knows it. Only an epoch from
@@ -161,29 +156,21 @@ record Verdicts(
     /// Whether a leader must step down for another history. Its followers come to the same result once they look.
     boolean mustLeaderStop() {
         Answer self = own.answer();
-        List<Answer> recovered = answers.voters(peer -> peer.servesAlone()
-                && peer.answer().lineage().origin() == Origin.RECOVERY
-                && peer.answer().isForeignTo(self));
-        return !membership.config().isQuorum(List.of(self.server()))
-                && (!recovered.isEmpty()
-                        || electorate(answers.votersWith(self, _ -> true)).yields(self));
+        boolean hasRival = answers.voters(Peer::servesAlone).stream().anyMatch(this::isAwaited);
+        return !own.isQuorumAlone()
+                && (hasRival || electorate(answers.votersWith(self, _ -> true)).yields(self));
     }
 
     /// The members that stay away from the history that this server serves; null if there are none.
     @Nullable
-    Impasse whileServing(ServerId leader) {
+    Impasse whileServing() {
         Answer self = own.answer();
         List<Answer> apart =
                 answers.members(peer -> peer.isLooking() && peer.answer().staysApartFrom(self));
         if (apart.isEmpty()) {
             return findServerAlone();
         }
-        List<Answer> side = new ArrayList<>(answers.sideOf(leader));
-        side.add(self);
-        return waiting(
-                new Impasse.Side(
-                        Answers.serversOf(side), own.answer(true).history().holding()),
-                apart);
+        return waiting(answers.votersWith(self, peer -> !peer.isLooking() && !peer.isAlone()), own.answer(true), apart);
     }
 
     // ---- what the operator is told
@@ -194,11 +181,11 @@ record Verdicts(
         return !answers.members(peer -> peer.answer().isForeignTo(self)).isEmpty();
     }
 
-    private static Impasse waiting(Impasse.Side serving, List<Answer> apart) {
-        List<Impasse.Side> sides = new ArrayList<>(List.of(serving));
+    private static Impasse waiting(List<Answer> side, Answer served, List<Answer> apart) {
+        List<Impasse.Side> sides = new ArrayList<>();
+        sides.add(new Impasse.Side(Answers.serversOf(side), served.history().holding()));
         sides.addAll(RollCall.sidesOf(apart));
-        return new Impasse(
-                Cause.OTHER_HISTORY, Answers.serversOf(apart), serving.servers().getFirst(), Zxid.ZERO, sides);
+        return new Impasse(Cause.OTHER_HISTORY, Answers.serversOf(apart), served.server(), Zxid.ZERO, sides);
     }
 
     private @Nullable Impasse findServerAlone() {

@@ -179,8 +179,9 @@ export const CONDITIONS = {
     '最新的数据位于损坏的文件中。要从仍可读取的部分继续，请%s',
   'Servers with writes of another history wait, and serve no clients: %s.':
     '以下服务器持有另一份历史的写入，正在等待，不提供服务：%s。',
-  "Server %s serves as the only voter. To let the other servers join, put the ensemble's server.N lines back into its zoo.cfg, and restart it. After quorate recover, they are in its zoo.cfg.before-recovery-EPOCH.":
-    '服务器 %s 正作为唯一的投票服务器提供服务。要让其他服务器加入，请把集群的 server.N 各行写回它的 zoo.cfg，然后重启它。执行过 quorate recover 时，这些行在它的 zoo.cfg.before-recovery-EPOCH 中。',
+  'Server %s serves apart from the other voters.': '服务器 %s 正脱离其他投票服务器单独提供服务。',
+  "Server %s serves as the only voter. To end that, put the ensemble's server.N lines back into its zoo.cfg, and restart it. After quorate recover, they are in its zoo.cfg.before-recovery-EPOCH.":
+    '服务器 %s 正作为唯一的投票服务器提供服务。要结束这种状态，请把集群的 server.N 各行写回它的 zoo.cfg，然后重启它。执行过 quorate recover 时，这些行在它的 zoo.cfg.before-recovery-EPOCH 中。',
   '%s To keep the data that is served, run %s. To keep the data of a waiting server instead, stop it and all serving servers but one, run quorate recover ZOO_CFG on it, and follow the printed steps.':
     '%s要保留正在提供服务的数据，请运行 %s。如果要改为保留某台等待中的服务器的数据，请停止它，并让正在提供服务的服务器只剩一台运行，然后在等待的那台上运行 quorate recover ZOO_CFG，按输出的步骤操作。',
   "This server's znodes differ from its last leader's, so it does not lead. Start the other voters. To let it lead with what its files contain, restart it.":

@@ -112,7 +112,9 @@ public final class StatusCommand extends Subcommand {
         replies.stream()
                 .filter(server -> !hasLeader || server.isLooking())
                 .flatMap(server -> ReportedConditions.of(server).stream())
-                .filter(condition -> condition.is(hasLeader ? ConditionKind.REJOINING : ConditionKind.NOT_SERVING))
+                .filter(condition -> hasLeader
+                        ? condition.is(ConditionKind.REJOINING) || condition.is(ConditionKind.REJOINING_WITHOUT_QUORUM)
+                        : condition.is(ConditionKind.NOT_SERVING))
                 .map(condition -> PrintableText.of(condition.advice().toString()))
                 .distinct()
                 .forEach(this::warn);

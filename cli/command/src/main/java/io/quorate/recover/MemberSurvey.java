@@ -3,7 +3,6 @@ package io.quorate.recover;
 import io.quorate.command.CommandException;
 import io.quorate.model.ServerId;
 import io.quorate.probe.Concurrently;
-import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.peers.MemberQuery;
 import io.quorate.runtime.peers.PeerSecurityFactory;
@@ -13,19 +12,13 @@ import io.quorate.transport.PeerFailures;
 import io.quorate.transport.PeerSecurity;
 import io.quorate.transport.election.ElectionPort;
 import io.quorate.transport.tls.UnusableKeysException;
-import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 
 /// What the commands find out about the other members; see {@link MemberQuery}.
 public final class MemberSurvey {
-    /// Limits `cnxTimeout` where the members are expected to be down.
-    private static final int BRIEF_TIMEOUT_MILLIS = 2_000;
-
     /// The default of `cnxTimeout`. A shorter one may not suffice for the first handshake of a command.
     private static final int TRIAL_TIMEOUT_MILLIS = 5_000;
 
@@ -42,39 +35,6 @@ public final class MemberSurvey {
         }
         ServerConfig.Membership membership = config.membership();
         return ask(queryOfOthers(membership, membership.connectTimeoutMillis()), security(config), lost);
-    }
-
-    /// The replies of the voters that lead or follow, if they are a quorum; otherwise empty.
-    ///
-    /// @param stopped servers that need not be asked
-    /// @throws CommandException if a quorum accepts connections, but the keys or the login to ask it are unusable
-    public static Map<ServerId, ElectionNotification> servingQuorum(ServerConfig config, Set<ServerId> stopped)
-            throws InterruptedException {
-        ServerConfig.Membership membership = config.membership();
-        EnsembleConfig ensemble = membership.configurations().current();
-        List<ServerId> voters = ensemble.voterIds().stream()
-                .filter(voter -> !stopped.contains(voter))
-                .toList();
-        if (membership.standalone() || !ensemble.isQuorum(voters)) {
-            return Map.of();
-        }
-        int timeoutMillis = Math.min(membership.connectTimeoutMillis(), BRIEF_TIMEOUT_MILLIS);
-        var all = new MemberQuery(membership.configurations(), voters::contains, timeoutMillis);
-        List<Boolean> isReachable = Concurrently.ask(voters, all::isReachable);
-        List<ServerId> reachable = voters.stream()
-                .filter(voter -> isReachable.get(voters.indexOf(voter)))
-                .toList();
-        if (!ensemble.isQuorum(reachable)) {
-            return Map.of();
-        }
-        var query = new MemberQuery(membership.configurations(), reachable::contains, timeoutMillis);
-        Map<ServerId, ElectionNotification> serving = new TreeMap<>();
-        for (MemberState member : ask(query, security(config), Set.of())) {
-            if (member.kind() == MemberState.Kind.LED) {
-                serving.put(member.server(), query.replyOf(member.server()).join());
-            }
-        }
-        return ensemble.isQuorum(serving.keySet()) ? serving : Map.of();
     }
 
     /// A member that has not replied.

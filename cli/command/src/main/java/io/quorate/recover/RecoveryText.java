@@ -63,8 +63,7 @@ record RecoveryText(ServerConfig config, Survivor survivor, Consumer<String> say
         }
         if (!config.membership().standalone()) {
             say.accept("Do this on one server only, and only if the servers that cannot be reached are down.");
-            say.accept(
-                    "Once this server has served, the recovery is final: they stop when they return, and take its data.");
+            say.accept("Once this server has served, the recovery is final: returning servers take its data.");
         }
     }
 

@@ -12,6 +12,7 @@ import io.quorate.recover.MemberSurvey;
 import io.quorate.runtime.Server;
 import io.quorate.runtime.configuration.ConfigReader;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.peers.PeerSecurityFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -106,8 +107,13 @@ final class PlainEnsembleTest {
         String _ = CommandRun.of(
                         new BackupCommand(), temporary.resolve("b"), "-s", first, "--client-configuration", operator)
                 .succeeded();
-        assertThat(MemberSurvey.servingQuorum(read(zooCfg(1)), Set.of())).isNotEmpty();
-        assertThat(MemberSurvey.servingQuorum(read(replaced(1, "")), Set.of())).isEmpty();
+        assertThat(unanswered(read(zooCfg(1)))).isEmpty();
+        assertThat(unanswered(read(replaced(1, "")))).hasSize(2);
+    }
+
+    private static List<MemberSurvey.Unanswered> unanswered(ServerConfig config) throws Exception {
+        return MemberSurvey.tryConnections(
+                config.membership(), PeerSecurityFactory.of(config.peerTls(), config.peerSasl(), Set::of, _ -> {}));
     }
 
     @Test

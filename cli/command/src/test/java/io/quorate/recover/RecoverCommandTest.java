@@ -10,6 +10,7 @@ import io.quorate.command.CommandRun;
 import io.quorate.command.ThreeServers;
 import io.quorate.command.VanishingFiles;
 import io.quorate.ensemble.RejoinCommand;
+import io.quorate.launch.StatusCommand;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Rejoin;
@@ -135,6 +136,9 @@ final class RecoverCommandTest {
             servers.launch(id);
             servers.await(() -> servers.status(id).rejoining().reason() == Rejoin.SUPERSEDED);
         }
+        servers.await(() -> CommandRun.of(new StatusCommand(), "--server", servers.connectString())
+                .err()
+                .contains("Server 3 serves as the only voter. To end that, put"));
         Files.copy(Path.of(config + ".before-recovery-100300"), config, StandardCopyOption.REPLACE_EXISTING);
         servers.stop(SURVIVOR);
         servers.start();

@@ -37,7 +37,7 @@ public final class ImpasseAdvice {
                         holdings(impasse), rejoin(impasse.servers()));
             case SERVES_ALONE ->
                 Sentence.of(
-                        "Server %s serves as the only voter. To let the other servers join, put the ensemble's server.N lines back into its zoo.cfg, and restart it. After quorate recover, they are in its zoo.cfg.before-recovery-EPOCH.",
+                        "Server %s serves as the only voter. To end that, put the ensemble's server.N lines back into its zoo.cfg, and restart it. After quorate recover, they are in its zoo.cfg.before-recovery-EPOCH.",
                         impasse.survivor());
             case WRONG_TREE ->
                 Sentence.of(

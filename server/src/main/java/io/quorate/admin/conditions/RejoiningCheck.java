@@ -50,7 +50,11 @@ public record RejoiningCheck(Supplier<Rejoining> state, Supplier<@Nullable Impas
                                 Amounts.list(now.servers()));
         };
         if (now.reason() == Rejoin.NONE && now.servers().isEmpty()) {
-            return List.of();
+            return impasse != null && impasse.cause() == Impasse.Cause.SERVES_ALONE
+                    ? List.of(ConditionKind.REJOINING.with(
+                            Sentence.of("Server %s serves apart from the other voters.", impasse.survivor()),
+                            ImpasseAdvice.of(impasse)))
+                    : List.of();
         }
         return List.of(
                 ConditionKind.REJOINING.with(

@@ -9,6 +9,7 @@ import io.quorate.protocol.peer.Holding;
 import io.quorate.replica.Impasse;
 import io.quorate.replica.Impasse.Cause;
 import io.quorate.replica.Impasse.Side;
+import io.quorate.replica.Rejoining;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -61,5 +62,16 @@ final class ImpasseAdviceTest {
                 .isNotEqualTo(ImpasseAdvice.gist(besideLeader(KNOWN, 4, 5)));
         assertThat(ImpasseAdvice.isChoice(after)).isTrue();
         assertThat(ImpasseAdvice.isChoice(Sentence.of("Wait for %s.", 4))).isFalse();
+    }
+
+    @Test
+    void servingServersReportAVoterThatServesAlone() {
+        var impasse = new Impasse(Cause.SERVES_ALONE, ids(3), new ServerId(3), Zxid.ZERO);
+
+        assertThat(new RejoiningCheck(() -> Rejoining.NONE, () -> impasse).evaluate())
+                .singleElement()
+                .extracting(Condition::advice)
+                .asString()
+                .contains("Server 3 serves as the only voter", "server.N lines");
     }
 }

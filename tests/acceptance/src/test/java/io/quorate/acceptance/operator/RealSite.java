@@ -266,6 +266,12 @@ final class RealSite implements Site, AutoCloseable {
         }
     }
 
+    /// Does not wait for service, which may need the same command for other servers.
+    @Override
+    public boolean rejoin(int server) {
+        return succeeds(server, "rejoin", List.of(server, "--config", configOf(server), "--wait", 0, "--yes"));
+    }
+
     /// The time that a busy machine takes to start a JVM does not count.
     @Override
     public boolean holdsWithin(int millis, BooleanSupplier condition) {

@@ -2,16 +2,15 @@ package io.quorate.acceptance.operator;
 
 import io.quorate.simulation.operator.Site;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the advice in a server's conditions, as an operator would.
 final class ShownAdvice {
-    private static final Pattern FORKED =
-            Pattern.compile("stop the waiting servers \\(([\\d, ]+)\\), move their version-2 aside");
-    private static final Pattern HISTORIES = Pattern.compile("Servers ([\\d, ]+) have writes of different histories");
+    private static final Pattern REJOIN =
+            Pattern.compile("To keep the data that is served, run quorate rejoin ([\\d ]+)\\.");
+    private static final Pattern SIDE = Pattern.compile("To keep the data of ([\\d, ]+), run quorate rejoin ");
     private static final Pattern SURVIVOR =
             Pattern.compile("stop server (\\d+), run quorate recover \\S+ --keep-members");
 
@@ -23,18 +22,21 @@ final class ShownAdvice {
         if (conditions.contains("Start the missing voters")) {
             return null;
         }
-        return servers(FORKED, conditions)
-                .<Site.Advice>map(Site.Advice.GiveUpOneSide::new)
-                .or(() -> servers(HISTORIES, conditions).map(Site.Advice.Recover::new))
-                .or(() -> servers(SURVIVOR, conditions).map(Site.Advice.Recover::new))
+        List<List<Integer>> sides = servers(SIDE, conditions).distinct().toList();
+        if (!sides.isEmpty()) {
+            return new Site.Advice.KeepOneSide(sides);
+        }
+        return Stream.<Site.Advice>concat(
+                        servers(REJOIN, conditions).map(Site.Advice.Rejoin::new),
+                        servers(SURVIVOR, conditions).map(Site.Advice.Recover::new))
+                .findFirst()
                 .orElse(null);
     }
 
-    private static Optional<List<Integer>> servers(Pattern sentence, String conditions) {
+    private static Stream<List<Integer>> servers(Pattern sentence, String conditions) {
         return sentence.matcher(conditions)
                 .results()
-                .findFirst()
-                .map(match -> Stream.of(match.group(1).split(", ", -1))
+                .map(match -> Stream.of(match.group(1).split(",? ", -1))
                         .map(Integer::valueOf)
                         .toList());
     }

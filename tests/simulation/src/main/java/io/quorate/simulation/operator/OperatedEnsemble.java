@@ -263,7 +263,11 @@ final class OperatedEnsemble {
             if (majority.exists() && !forked.contains(server)) {
                 throw Guarantee.I_LIVENESS.violation("server %s waits with the ensemble's own history", server);
             }
-            if (!site.rejoin(server)) {
+            if (!runsQuorate(server)) {
+                // Other software lacks the command, which then names this step.
+                stop(server, false);
+                empty(server);
+            } else if (!site.rejoin(server)) {
                 throw Guarantee.I_LIVENESS.violation("server %s refuses the command that it has named", server);
             }
         }

@@ -213,7 +213,7 @@ final class CopiedForkScenarioTest {
 
         ensemble.assertWait(1, 2);
         ensemble.recover(1, true);
-        ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
+        ensemble.assertServe(Set.of(1, 2), 1, 2);
         assertThat(ensemble.reportsLostWrites(2)).isTrue();
     }
 

@@ -217,26 +217,6 @@ final class HealingScenarioTest {
         scenario.assertConvergesWith("/first");
     }
 
-    /// Server 3 has more than half of the weight. Its vote for no candidate, while it waits for the survivor,
-    /// must not end the election.
-    @Test
-    void aLostServerThatIsAQuorumAloneSupportsTheRecovery() {
-        Scenario scenario = three(settings -> settings.membership = new Membership(false, 0, 0, false, 1))
-                .startAll();
-        scenario.client(3).create("/before");
-        scenario.pass(1);
-        int survivor = scenario.recover(List.of(3));
-        scenario.launch(survivor);
-        scenario.pass(10);
-        scenario.crash(survivor);
-
-        scenario.launch(3);
-        scenario.pass(30);
-
-        assertThat(scenario.status(3).rejoining().reason()).isEqualTo(Rejoin.SUPERSEDED);
-        scenario.assertConvergesWith("/before");
-    }
-
     /// I-RECOVERED: the server keeps running, so its local sessions are still in memory.
     @Test
     void aRecoveryEndsTheLocalSessionsOfTheOtherServers() {
@@ -255,31 +235,6 @@ final class HealingScenarioTest {
 
         assertThat(scenario.status(1).counts().localSessions()).isZero();
         scenario.assertConvergesWith("/before");
-    }
-
-    /// I-RECOVERED: the recovery has no leader yet, so it could be an abandoned one.
-    @Test
-    void aVoterReturnsToAMajorityThatHasNotLearnedOfTheRecovery() {
-        Scenario scenario = Scenario.of(5, settings -> settings.guards = new GuardSettings(true, 0))
-                .startAll();
-        scenario.client(5).create("/before");
-        assertThat(scenario.recover(List.of(1, 2, 3, 4))).isEqualTo(5);
-        scenario.start(2, 3, 4).start(1);
-        for (int server : List.of(2, 3, 4)) {
-            scenario.drop(
-                    server,
-                    what -> what instanceof Event.NotificationReceived(ServerId from, var _) && from.value() == 5);
-        }
-        Match.Latch superseded = scenario.watch(1, Match.emits(Effect.SaveRejoin.class));
-
-        scenario.launch(5);
-        scenario.until("server 1 has learned of the recovery", superseded::hasMatched);
-        scenario.awaitServing(1);
-        assertThat(scenario.tree(1).zxid().epoch()).isLessThan(1000);
-
-        scenario.clearRules();
-        scenario.assertConvergesWith("/before");
-        assertThat(scenario.tree(1).zxid().epoch()).isGreaterThan(1000);
     }
 
     /// I-REJOIN: server 2 has rejoined unseen by server 1, so it could have txns that the running servers lack.

@@ -1,4 +1,4 @@
-/// What the servers report to each other: their software, their limits, their recoveries and their forks.
+/// What the servers report to each other: their software, their limits, and their backups.
 @NullMarked
 package io.quorate.replica.peers;
 

@@ -3,7 +3,6 @@ package io.quorate.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ErrorCode;
-import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;

@@ -1,6 +1,6 @@
 package io.quorate.simulation.scenario;
 
-import static io.quorate.simulation.scenario.ForkedEnsemble.THREE;
+import static io.quorate.simulation.scenario.ScriptedOperator.THREE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ErrorCode;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// The operator replaces the data of all servers, and keeps their dynamic configuration files. The
 /// version in those files is then higher than the ensemble's zxids.
 final class KeptConfigurationScenarioTest {
-    private final ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();
+    private final ScriptedOperator ensemble = new ScriptedOperator(true).begun();
     private final SimulatedSite site = ensemble.site;
 
     @ParameterizedTest
@@ -92,7 +92,7 @@ final class KeptConfigurationScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anObserverWithoutItsDataJoinsAfterAVoterWasReplaced(boolean isRestored) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(true, new Members(List.of(2, 3), List.of(1))).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(true, new Members(List.of(2, 3), List.of(1))).begun();
         SimulatedSite site = ensemble.site;
         IntConsumer backup = site.backUp(3);
         site.configure(4, new Members(List.of(2, 3, 4), List.of(1)));
@@ -180,12 +180,12 @@ final class KeptConfigurationScenarioTest {
 
     @Test
     void theWeightsOfAnAbandonedRecoveryDoNotStayOnAServerThatRanBesideIt() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(true).begun();
         ensemble.stop(1, 2, 3);
         ensemble.recover(1, false);
         ensemble.serve(1, 2);
         ensemble.empty(1, 2);
-        ensemble.site.configure(1, ForkedEnsemble.THREE);
+        ensemble.site.configure(1, ScriptedOperator.THREE);
         ensemble.start(1, 2);
         ensemble.site.scenario().pass(6);
         ensemble.assertServe(Set.of(1), 1, 2, 3);

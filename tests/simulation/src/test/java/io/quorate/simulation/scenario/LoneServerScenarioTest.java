@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Servers that have run alone, and then meet other voters. See `docs/decisions/restoring.md`.
+/// Servers that have run alone, and then meet other voters. See `docs/decisions/histories.md`.
 final class LoneServerScenarioTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void oneServerGrowsAsSoonAsASecondRuns(boolean reconfigurable) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable);
+        ScriptedOperator ensemble = new ScriptedOperator(reconfigurable);
         ensemble.runAlone(1, 1);
 
         ensemble.assertServe(Set.of(1), 1, 2);
@@ -32,7 +32,7 @@ final class LoneServerScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void emptyServersThatWereFirstYield(boolean reconfigurable) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable);
+        ScriptedOperator ensemble = new ScriptedOperator(reconfigurable);
         ensemble.runAlone(1, 1);
         ensemble.serve(2, 3);
 
@@ -41,7 +41,7 @@ final class LoneServerScenarioTest {
 
     @Test
     void serversThatWereFirstAndHaveWritesGoOn() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        ScriptedOperator ensemble = new ScriptedOperator(false);
         ensemble.runAlone(1, 1);
         ensemble.serve(2, 3);
         ensemble.write(2, 2);
@@ -55,7 +55,7 @@ final class LoneServerScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void threeShrinkToOneAndGrowAgain(boolean reconfigurable) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(reconfigurable).begun();
         ensemble.stop(1, 2);
         ensemble.runAlone(3, 2);
 
@@ -69,7 +69,7 @@ final class LoneServerScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aMemberRejoinsWithoutAnElection(boolean reconfigurable) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(reconfigurable).begun();
         ensemble.runAlone(1);
         ensemble.write(3, 2);
 
@@ -83,7 +83,7 @@ final class LoneServerScenarioTest {
 
     @Test
     void aNewMachineJoinsAZooKeeperLeader() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begunByZooKeeper();
+        ScriptedOperator ensemble = new ScriptedOperator(false).begunByZooKeeper();
         long epoch = ensemble.epoch(3);
         ensemble.empty(1);
         ensemble.site.install(1, Software.QUORATE);
@@ -99,7 +99,7 @@ final class LoneServerScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void newMachinesThatWereEachTriedOutFormAnEnsemble(boolean reconfigurable) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable);
+        ScriptedOperator ensemble = new ScriptedOperator(reconfigurable);
         List.of(1, 2, 3).forEach(ensemble::runAlone);
 
         ensemble.assertServe(Set.of(), 1, 2);
@@ -109,7 +109,7 @@ final class LoneServerScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void withWritesOnBothSidesTheServerWaitsUntilOneSideIsGivenUp(boolean keepsEnsemble) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(false).begun();
         ensemble.runAlone(1, 2);
         ensemble.write(3, 3);
 
@@ -127,7 +127,7 @@ final class LoneServerScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aWaitingServerDoesNotWinTheNextElectionOfAnIdleEnsemble(boolean restarts) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(false).begun();
         ensemble.runAlone(1, 2);
         ensemble.assertWait(1);
 
@@ -143,7 +143,7 @@ final class LoneServerScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aSpareMachineWithTheDataOfAnotherEnsembleWaits(boolean keepsEnsemble) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(false).begun();
         for (int i = 0; i < 5; i++) {
             ensemble.stop(1, 2, 3);
             ensemble.serve(1, 2, 3);
@@ -172,7 +172,7 @@ final class LoneServerScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aVoterThatReturnsFromAStagingEnsembleWaits(boolean isRestored) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(false).begun();
         ensemble.stop(1);
         ensemble.write(3, 2);
         if (isRestored) {
@@ -182,7 +182,7 @@ final class LoneServerScenarioTest {
         ensemble.serve(1, 4);
         ensemble.write(1, 3);
         ensemble.stop(1, 4);
-        ensemble.site.configure(1, ForkedEnsemble.THREE);
+        ensemble.site.configure(1, ScriptedOperator.THREE);
 
         ensemble.assertWait(1);
 
@@ -194,7 +194,7 @@ final class LoneServerScenarioTest {
     /// The first notifications for it are the last ones from its former time, which show no write.
     @Test
     void aVoterThatLeftBeforeTheFirstWriteAlsoWaits() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        ScriptedOperator ensemble = new ScriptedOperator(false);
         ensemble.serve(2, 3);
         ensemble.serve(1);
         ensemble.site.scenario().client(3).closeSession();
@@ -205,7 +205,7 @@ final class LoneServerScenarioTest {
         ensemble.serve(1, 4);
         ensemble.write(1, 2);
         ensemble.stop(1, 4);
-        ensemble.site.configure(1, ForkedEnsemble.THREE);
+        ensemble.site.configure(1, ScriptedOperator.THREE);
         ensemble.write(3, 1);
         ensemble.start(1);
         ensemble.site.scenario().pass(3);
@@ -219,7 +219,7 @@ final class LoneServerScenarioTest {
 
     @Test
     void aMachineWithTheHigherEpochOfAnotherEnsembleCanBeAdded() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(true).begun();
         for (int i = 0; i < 3; i++) {
             ensemble.stop(1, 2, 3);
             ensemble.serve(1, 2, 3);
@@ -235,13 +235,13 @@ final class LoneServerScenarioTest {
         ensemble.rejoin(1);
         ensemble.assertServe(Set.of(2), 1);
 
-        assertThat(ensemble.site.reconfigure(3, ForkedEnsemble.THREE)).isTrue();
+        assertThat(ensemble.site.reconfigure(3, ScriptedOperator.THREE)).isTrue();
         assertThat(ensemble.keptOn(1)).contains(1);
     }
 
     @Test
     void aHistoryThatZooKeeperHasContinuedIsNoLongerNew() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        ScriptedOperator ensemble = new ScriptedOperator(false);
         ensemble.runAlone(1, 1);
         ensemble.site.install(1, Software.ZOOKEEPER);
         ensemble.assertServe(Set.of(1), 1, 2, 3);
@@ -256,7 +256,7 @@ final class LoneServerScenarioTest {
 
     @Test
     void emptiedServersYieldToDataWithoutAnId() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(false).begun();
         ensemble.stop(1);
         ensemble.site.removeQuoratesFiles(1);
         ensemble.empty(2, 3);
@@ -267,7 +267,7 @@ final class LoneServerScenarioTest {
 
     @Test
     void equalZxidsDoNotMixTwoTrees() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(false).begun();
         ensemble.stop(1);
         ensemble.site.removeQuoratesFiles(1);
         ensemble.empty(2, 3);
@@ -282,7 +282,7 @@ final class LoneServerScenarioTest {
 
     @Test
     void aZooKeeperWithTheSameZxidIsNoCopy() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(false).begun();
         ensemble.stop(3);
         ensemble.site.configure(3, Members.STANDALONE);
         ensemble.assertServe(Set.of(1), 1, 2, 3);
@@ -291,7 +291,7 @@ final class LoneServerScenarioTest {
         assertThat(ensemble.site.scenario().tree(3).zxid())
                 .isEqualTo(ensemble.site.scenario().tree(2).zxid());
         ensemble.stop(1, 2, 3);
-        ensemble.site.configure(3, ForkedEnsemble.THREE);
+        ensemble.site.configure(3, ScriptedOperator.THREE);
         ensemble.site.install(2, Software.ZOOKEEPER);
 
         ensemble.assertWait(2, 3);
@@ -299,7 +299,7 @@ final class LoneServerScenarioTest {
 
     @Test
     void twoVotersThatHaveBothRunAloneElectOneOfThem() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false, new Members(List.of(2, 3), List.of())).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(false, new Members(List.of(2, 3), List.of())).begun();
         ensemble.stop(2, 3);
         List.of(2, 3).forEach(ensemble::runAlone);
 
@@ -308,7 +308,7 @@ final class LoneServerScenarioTest {
 
     @Test
     void theServerWithAllWritesIsAdvisedAsTheSurvivor() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(false).begun();
         ensemble.stop(3);
         ensemble.assertServe(Set.of(1), 1, 2);
         ensemble.stop(1, 2);
@@ -321,7 +321,7 @@ final class LoneServerScenarioTest {
 
     @Test
     void machinesFromOneTriedOutImageReportNoLostWrites() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        ScriptedOperator ensemble = new ScriptedOperator(false);
         ensemble.runAlone(2);
         ensemble.fill(ensemble.site.copy(2), 3);
         ensemble.runAlone(1, 1);
@@ -337,7 +337,7 @@ final class LoneServerScenarioTest {
 
     @Test
     void aDamagedServerThatRanAloneReportsItsWrites() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(false).begun();
         ensemble.runAlone(1, 2);
         Map<Path, byte[]> files = ensemble.site.files(1).contents();
         files.replaceAll((file, content) ->
@@ -351,7 +351,7 @@ final class LoneServerScenarioTest {
 
     @Test
     void twoStandaloneServersWaitUntilOneGivesUp() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        ScriptedOperator ensemble = new ScriptedOperator(false);
         ensemble.runAlone(1, 1);
         ensemble.runAlone(2, 2);
         ensemble.assertWait(1, 2);

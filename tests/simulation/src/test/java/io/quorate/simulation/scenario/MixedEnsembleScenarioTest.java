@@ -178,7 +178,7 @@ final class MixedEnsembleScenarioTest {
     @ParameterizedTest
     @EnumSource(names = {"ZOOKEEPER", "QUORATE"})
     void aZooKeeperThatDoesNotListTheLeaderCausesNoFloodOfVotes(Software others) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        ScriptedOperator ensemble = new ScriptedOperator(false);
         SimulatedSite site = (others == Software.ZOOKEEPER ? ensemble.begunByZooKeeper() : ensemble.begun()).site;
         ensemble.stop(1);
         site.install(1, Software.ZOOKEEPER);

@@ -15,13 +15,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Servers that have been the only voter, by agreement or by hand. See `docs/decisions/restoring.md`.
+/// Servers that have been the only voter, by agreement or by hand. See `docs/decisions/histories.md`.
 final class OnlyVoterScenarioTest {
 
     @Test
     void anOnlyVoterGrowsByReconfiguration() {
         Members one = Members.STANDALONE.withVoter(1);
-        ForkedEnsemble ensemble = new ForkedEnsemble(true, one);
+        ScriptedOperator ensemble = new ScriptedOperator(true, one);
         ensemble.serve(1);
         ensemble.write(1, 1);
         for (int server : List.of(2, 3)) {
@@ -29,7 +29,7 @@ final class OnlyVoterScenarioTest {
             ensemble.serve(server);
         }
 
-        assertThat(ensemble.site.reconfigure(1, ForkedEnsemble.THREE)).isTrue();
+        assertThat(ensemble.site.reconfigure(1, ScriptedOperator.THREE)).isTrue();
 
         assertThat(List.of(1, 2, 3))
                 .noneMatch(server -> ensemble.site.lineageOf(server).isNew());
@@ -39,7 +39,7 @@ final class OnlyVoterScenarioTest {
 
     @Test
     void aServerThatHasMissedTheShrinkingLearnsTheMembersFromTheOnlyVoter() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(true).begun();
         ensemble.stop(1);
         assertThat(ensemble.site.reconfigure(3, new Members(List.of(3), List.of(1, 2))))
                 .isTrue();
@@ -57,7 +57,7 @@ final class OnlyVoterScenarioTest {
     @ValueSource(ints = {1, 3})
     void removedServersFollowTheAgreedOnlyVoterWhoseFilesWereWrittenAnew(int restarts) {
         Members one = Members.STANDALONE.withVoter(1);
-        ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(true).begun();
         assertThat(ensemble.site.reconfigure(1, one.withVoter(2))).isTrue();
         ensemble.stop(3);
         ensemble.serve(1, 2);
@@ -76,44 +76,44 @@ final class OnlyVoterScenarioTest {
         }
 
         for (int server : List.of(2, 3)) {
-            ensemble.site.configure(server, ForkedEnsemble.THREE);
+            ensemble.site.configure(server, ScriptedOperator.THREE);
             ensemble.start(server);
             ensemble.site.scenario().pass(4);
         }
 
         ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
-        assertThat(ensemble.site.reconfigure(1, ForkedEnsemble.THREE)).isTrue();
+        assertThat(ensemble.site.reconfigure(1, ScriptedOperator.THREE)).isTrue();
     }
 
     @Test
     void anEditedListDoesNotReturnToItsServer() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(true).begun();
         ensemble.stop(1);
         ensemble.empty(2, 3);
         ensemble.site.configure(3, Members.STANDALONE.withVoter(3));
-        ensemble.site.configure(2, ForkedEnsemble.THREE);
+        ensemble.site.configure(2, ScriptedOperator.THREE);
         ensemble.serve(3, 2);
         ensemble.empty(3);
-        ensemble.site.configure(3, ForkedEnsemble.THREE);
+        ensemble.site.configure(3, ScriptedOperator.THREE);
 
         ensemble.assertWait(2, 3);
 
         assertThat(ensemble.site.scenario().status(3).config().voters()).isEqualTo(3);
         ensemble.stop(2);
-        ensemble.site.configure(2, ForkedEnsemble.THREE);
+        ensemble.site.configure(2, ScriptedOperator.THREE);
         ensemble.start(1, 2);
         ensemble.assertServe(Set.of(1), 1, 2, 3);
     }
 
     @Test
     void anEditedListDoesNotSpreadThroughAServerThatFailedToJoinIt() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(true).begun();
         ensemble.stop(1, 3);
         ensemble.empty(2);
         ensemble.site.configure(3, Members.STANDALONE.withVoter(3));
         ensemble.serve(3);
         Scenario scenario = ensemble.site.scenario();
-        ensemble.site.configure(2, ForkedEnsemble.THREE);
+        ensemble.site.configure(2, ScriptedOperator.THREE);
         scenario.killBefore(2, Match.sends(PeerMessage.AckEpoch.class));
         ensemble.assertWait(2);
         ensemble.stop(2, 3);
@@ -121,7 +121,7 @@ final class OnlyVoterScenarioTest {
         ensemble.assertWait(1, 2);
 
         assertThat(scenario.status(1).config().voters()).isEqualTo(3);
-        ensemble.site.configure(3, ForkedEnsemble.THREE);
+        ensemble.site.configure(3, ScriptedOperator.THREE);
         ensemble.rejoin(3);
         ensemble.assertServe(Set.of(1), 1, 2, 3);
     }
@@ -129,8 +129,8 @@ final class OnlyVoterScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anOnlyVoterThatWasMadeByHandDoesNotOverruleTheOthers(boolean byWeights) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();
-        assertThat(ensemble.site.reconfigure(3, ForkedEnsemble.THREE.withObserver(4)))
+        ScriptedOperator ensemble = new ScriptedOperator(true).begun();
+        assertThat(ensemble.site.reconfigure(3, ScriptedOperator.THREE.withObserver(4)))
                 .isTrue();
         ensemble.stop(1);
         Machine machine = ensemble.site.scenario().machine(1);
@@ -144,7 +144,7 @@ final class OnlyVoterScenarioTest {
         machine.configFiles().open().save(Configurations.of(alone.withVersion(all.version())));
         ensemble.serve(1);
         ensemble.stop(1);
-        ensemble.site.configure(1, ForkedEnsemble.THREE);
+        ensemble.site.configure(1, ScriptedOperator.THREE);
         ensemble.site.setCutOff(1, false);
         ensemble.write(3, 2);
 
@@ -155,7 +155,7 @@ final class OnlyVoterScenarioTest {
     @Test
     void anObserverDropsItsConfigurationWithItsHistory() {
         Members one = new Members(List.of(3), List.of(4));
-        ForkedEnsemble ensemble = new ForkedEnsemble(true, ForkedEnsemble.THREE.withObserver(4)).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(true, ScriptedOperator.THREE.withObserver(4)).begun();
         assertThat(ensemble.site.reconfigure(3, one)).isTrue();
         ensemble.stop(4);
         ensemble.empty(1, 2, 3);
@@ -170,8 +170,8 @@ final class OnlyVoterScenarioTest {
     }
 
     /// All servers have stopped, and server 3 has then been made the only voter by hand.
-    private static ForkedEnsemble withServingSurvivor() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();
+    private static ScriptedOperator withServingSurvivor() {
+        ScriptedOperator ensemble = new ScriptedOperator(true).begun();
         ensemble.stop(1, 2, 3);
         ensemble.site.configure(3, Members.STANDALONE.withVoter(3));
         ensemble.serve(3);
@@ -181,7 +181,7 @@ final class OnlyVoterScenarioTest {
 
     @Test
     void aServerThatIsConfiguredAnewJoinsASurvivorWithAllItsTxns() {
-        ForkedEnsemble ensemble = withServingSurvivor();
+        ScriptedOperator ensemble = withServingSurvivor();
         Members two = new Members(List.of(2, 3), List.of());
         ensemble.site.configure(2, two);
 
@@ -194,7 +194,7 @@ final class OnlyVoterScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void returningServersElectNoSecondLeaderBesideSuchASurvivor(boolean keepsSurvivor) {
-        ForkedEnsemble ensemble = withServingSurvivor();
+        ScriptedOperator ensemble = withServingSurvivor();
 
         ensemble.assertWait(1);
         ensemble.assertWait(1, 2);
@@ -205,7 +205,7 @@ final class OnlyVoterScenarioTest {
                 ensemble.rejoin(server);
                 ensemble.assertServe(Set.of(1, 2), server);
             }
-            assertThat(ensemble.site.reconfigure(3, ForkedEnsemble.THREE)).isTrue();
+            assertThat(ensemble.site.reconfigure(3, ScriptedOperator.THREE)).isTrue();
         } else {
             ensemble.stop(3);
             ensemble.assertServe(Set.of(1), 1, 2);
@@ -214,7 +214,7 @@ final class OnlyVoterScenarioTest {
 
     @Test
     void serversThatAreConfiguredAnewKeepWritesThatTheOnlyVoterLacks() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(true).begun();
         ensemble.stop(1);
         ensemble.write(3, 2);
         ensemble.stop(2, 3);
@@ -223,7 +223,7 @@ final class OnlyVoterScenarioTest {
         ensemble.write(1, 3);
         for (int server : List.of(2, 3)) {
             ensemble.site.removeQuoratesFiles(server);
-            ensemble.site.configure(server, ForkedEnsemble.THREE);
+            ensemble.site.configure(server, ScriptedOperator.THREE);
         }
 
         ensemble.assertWait(2);

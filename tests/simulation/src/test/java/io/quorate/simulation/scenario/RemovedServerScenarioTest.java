@@ -74,7 +74,7 @@ final class RemovedServerScenarioTest {
     /// Server 2 has missed the removal of servers 1 and 2, but remembers that server 1 had data.
     @Test
     void anEmptyOneElectsNoOutdatedServerThatRemembersIt() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(true).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(true).begun();
         ensemble.site.configure(4, new Members(List.of(1, 2, 3), List.of(4)));
         ensemble.serve(4);
         ensemble.stop(2);
@@ -95,10 +95,10 @@ final class RemovedServerScenarioTest {
     @Test
     void anEmptyMemberWithItsFirstListElectsAVoterThatTheListLacks() {
         Members first = new Members(List.of(2, 3), List.of(1));
-        ForkedEnsemble ensemble = new ForkedEnsemble(true, first).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(true, first).begun();
         ensemble.site.configure(4, new Members(List.of(2, 3), List.of(1, 4)));
         ensemble.serve(4);
-        assertThat(ensemble.site.reconfigure(3, ForkedEnsemble.THREE)).isTrue();
+        assertThat(ensemble.site.reconfigure(3, ScriptedOperator.THREE)).isTrue();
         assertThat(ensemble.site.reconfigure(3, new Members(List.of(1, 4), List.of())))
                 .isTrue();
         ensemble.stop(2, 3);

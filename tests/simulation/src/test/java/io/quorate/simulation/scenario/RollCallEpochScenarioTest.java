@@ -17,7 +17,7 @@ final class RollCallEpochScenarioTest {
     @ParameterizedTest
     @ValueSource(strings = {ProgressFile.NAME, EpochFiles.ACCEPTED})
     void theLeaderRepeatsNoEpochThatAVoterRemembers(String lostFile) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(false).begun();
         Scenario scenario = ensemble.site.scenario();
         ensemble.stop(1, 2, 3);
         ensemble.assertServe(Set.of(1), 1, 3);

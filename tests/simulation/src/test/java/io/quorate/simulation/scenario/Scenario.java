@@ -126,7 +126,7 @@ final class Scenario {
     }
 
     /// Servers that may have several histories, so that only a {@link SingleServerChecker} applies.
-    static Scenario withForks(int servers, long seed, Consumer<EnsembleSettings.Builder> changes) {
+    static Scenario withHistories(int servers, long seed, Consumer<EnsembleSettings.Builder> changes) {
         EnsembleSettings.Builder settings = settings(servers);
         changes.accept(settings);
         EnsembleSettings setting = settings.build();

@@ -12,6 +12,7 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.FailoverSettings;
 import io.quorate.replica.GuardSettings;
 import io.quorate.replica.Impasse;
+import io.quorate.replica.Rejoin;
 import io.quorate.replica.Status;
 import io.quorate.runtime.survivor.RecoveredMembers;
 import io.quorate.runtime.survivor.RestoredDirectory;
@@ -66,6 +67,7 @@ final class SimulatedSite implements Site {
     private final Map<Integer, Impasse> impasses = new TreeMap<>();
     private final List<Supplier<String>> log = new ArrayList<>();
     private final Set<Integer> rejoined = new TreeSet<>();
+    private final Set<Integer> toldToRejoin = new TreeSet<>();
     private boolean isCutOff;
     private int clients;
     private int notifications;
@@ -74,7 +76,7 @@ final class SimulatedSite implements Site {
     SimulatedSite(long seed, boolean reconfigurable) {
         this.reconfigurable = reconfigurable;
         random = new SplittableRandom(seed);
-        scenario = Scenario.withForks(Sequence.MACHINES, seed, settings -> {
+        scenario = Scenario.withHistories(Sequence.MACHINES, seed, settings -> {
             settings.failover = FailoverSettings.DEFAULT;
             settings.guards = new GuardSettings(true, 0);
             settings.snapCount = 12;
@@ -97,12 +99,27 @@ final class SimulatedSite implements Site {
         if (moment instanceof Effect.RejoinAnswered(var refusal) && refusal == null) {
             rejoined.add(server);
         }
+        if (moment instanceof Effect.SaveRejoin(Rejoin reason) && reason == Rejoin.SUPERSEDED) {
+            checkMayGiveUp(server);
+        }
         if (moment instanceof Effect.SendNotification && ++notifications > MAX_NOTIFICATIONS) {
             throw Guarantee.I_LIVENESS.violation("the servers answer each other's votes without end");
         }
         if (moment instanceof Effect.Report && !(moment instanceof Effect.Progressed)) {
             note(server, moment);
         }
+    }
+
+    private void checkMayGiveUp(int server) {
+        Set<Integer> writes = writesIn(scenario.tree(server));
+        if (!writes.isEmpty() && recoveredEpoch == 0 && !toldToRejoin.contains(server)) {
+            throw Guarantee.I_KEPT.violation("server %s gives up the writes %s without a command", server, writes);
+        }
+    }
+
+    private static Set<Integer> writesIn(Tree tree) {
+        return Site.writesIn(
+                Objects.requireNonNull(tree.find("/")).childNameList().toString());
     }
 
     private void note(int server, Object what) {
@@ -296,6 +313,7 @@ final class SimulatedSite implements Site {
     public boolean rejoin(int server) {
         note(server, "REJOIN");
         rejoined.remove(server);
+        toldToRejoin.add(server);
         scenario.faults().requestRejoin(server);
         return holdsWithin(REPLY_MILLIS, () -> rejoined.contains(server));
     }
@@ -362,11 +380,7 @@ final class SimulatedSite implements Site {
 
     @Override
     public @Nullable Set<Integer> read(int server) {
-        return serves(server)
-                ? Site.writesIn(Objects.requireNonNull(scenario.tree(server).find("/"))
-                        .childNameList()
-                        .toString())
-                : null;
+        return serves(server) ? writesIn(scenario.tree(server)) : null;
     }
 
     // ---- files

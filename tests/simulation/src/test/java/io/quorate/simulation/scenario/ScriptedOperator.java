@@ -11,7 +11,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 /// Three simulated voters and their operator, for scenarios in which histories meet. All servers are stopped at first.
-final class ForkedEnsemble {
+final class ScriptedOperator {
     static final Members THREE = new Members(List.of(1, 2, 3), List.of());
 
     /// Shorter than `initLimit`.
@@ -20,18 +20,18 @@ final class ForkedEnsemble {
     final SimulatedSite site;
     private final Members members;
 
-    ForkedEnsemble(boolean reconfigurable) {
+    ScriptedOperator(boolean reconfigurable) {
         this(reconfigurable, THREE);
     }
 
-    ForkedEnsemble(boolean reconfigurable, Members members) {
+    ScriptedOperator(boolean reconfigurable, Members members) {
         this.members = members;
         site = new SimulatedSite(1, reconfigurable);
         members.all().forEach(server -> site.configure(server, members));
     }
 
     /// All members serve write 1, and server 3 leads.
-    ForkedEnsemble begun() {
+    ScriptedOperator begun() {
         serve(2, 3);
         members.all().forEach(this::serve);
         write(3, 1);
@@ -39,7 +39,7 @@ final class ForkedEnsemble {
     }
 
     /// Like {@link #begun}, with ZooKeeper on all servers.
-    ForkedEnsemble begunByZooKeeper() {
+    ScriptedOperator begunByZooKeeper() {
         begun().stop(1, 2, 3);
         for (int server : members.all()) {
             site.removeQuoratesFiles(server);

@@ -14,12 +14,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// `quorate recover` on one of the servers. See `docs/decisions/restoring.md`.
-final class RecoveredForkScenarioTest {
+/// `quorate recover` on one of the servers. See `docs/decisions/histories.md`.
+final class RecoveredServerScenarioTest {
 
     /// Only servers 2 and 3 have write 2. All servers are stopped.
-    private static ForkedEnsemble withLostMajority(boolean reconfigurable) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
+    private static ScriptedOperator withLostMajority(boolean reconfigurable) {
+        ScriptedOperator ensemble = new ScriptedOperator(reconfigurable).begun();
         ensemble.stop(1);
         ensemble.write(3, 2);
         ensemble.stop(2, 3);
@@ -29,7 +29,7 @@ final class RecoveredForkScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void lostServersStopForARecoveredVoterThatServes(boolean reconfigurable) {
-        ForkedEnsemble ensemble = withLostMajority(reconfigurable);
+        ScriptedOperator ensemble = withLostMajority(reconfigurable);
         ensemble.recover(1, false);
         ensemble.serve(1);
         ensemble.write(1, 3);
@@ -37,7 +37,7 @@ final class RecoveredForkScenarioTest {
         if (!reconfigurable) {
             ensemble.assertWait(2, 3);
             ensemble.stop(1);
-            ensemble.site.configure(1, ForkedEnsemble.THREE);
+            ensemble.site.configure(1, ScriptedOperator.THREE);
         }
 
         ensemble.assertServe(Set.of(1, 3), 1, 2, 3);
@@ -47,12 +47,12 @@ final class RecoveredForkScenarioTest {
 
     @Test
     void aCopyOfAFinishedRecoveryOverrulesNoQuorumThatServes() {
-        ForkedEnsemble ensemble = withLostMajority(false);
+        ScriptedOperator ensemble = withLostMajority(false);
         ensemble.recover(1, false);
         ensemble.serve(1);
         IntConsumer copy = ensemble.site.copy(1);
         ensemble.stop(1);
-        ensemble.site.configure(1, ForkedEnsemble.THREE);
+        ensemble.site.configure(1, ScriptedOperator.THREE);
         ensemble.serve(1, 2);
         ensemble.assertServe(Set.of(1), 1, 2, 3);
         ensemble.write(3, 3);
@@ -63,7 +63,7 @@ final class RecoveredForkScenarioTest {
             ensemble.serve(1);
             ensemble.stop(1);
         }
-        ensemble.site.configure(1, ForkedEnsemble.THREE);
+        ensemble.site.configure(1, ScriptedOperator.THREE);
         ensemble.site.setCutOff(1, false);
 
         ensemble.rejoin(1);
@@ -73,7 +73,7 @@ final class RecoveredForkScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void oneLostServerElectsARecoveryThatKeepsItsMembers(boolean isEmpty) {
-        ForkedEnsemble ensemble = withLostMajority(true);
+        ScriptedOperator ensemble = withLostMajority(true);
         ensemble.recover(1, true);
         if (isEmpty) {
             ensemble.empty(2);
@@ -87,7 +87,7 @@ final class RecoveredForkScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anIdleRecoveryDoesNotOverruleALaterEpoch(boolean reconfigurable) {
-        ForkedEnsemble ensemble = withLostMajority(reconfigurable);
+        ScriptedOperator ensemble = withLostMajority(reconfigurable);
         ensemble.recover(1, true);
         ensemble.serve(2, 3);
         ensemble.stop(2, 3);
@@ -102,7 +102,7 @@ final class RecoveredForkScenarioTest {
     @ValueSource(ints = {1, 4})
     void theVotersSaveNothingOfADrill(int server) {
         Members members = new Members(List.of(1, 2, 3), List.of(4));
-        ForkedEnsemble ensemble = new ForkedEnsemble(true, members).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(true, members).begun();
         ensemble.site.setCutOff(server, true);
         ensemble.recover(server, false);
         ensemble.serve(server);
@@ -122,7 +122,8 @@ final class RecoveredForkScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aRecoveredObserverThatServesDoesNotStopTheVoters(boolean reconfigurable) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable, new Members(List.of(1, 2, 3), List.of(4))).begun();
+        ScriptedOperator ensemble =
+                new ScriptedOperator(reconfigurable, new Members(List.of(1, 2, 3), List.of(4))).begun();
         ensemble.stop(1, 2, 3);
         ensemble.recover(4, false);
         ensemble.serve(4);
@@ -134,7 +135,7 @@ final class RecoveredForkScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theConfigurationOfAnAbandonedRecoveryIsReplaced(boolean keepsMembers) {
-        ForkedEnsemble ensemble = withLostMajority(true);
+        ScriptedOperator ensemble = withLostMajority(true);
         ensemble.recover(1, keepsMembers);
         ensemble.empty(1);
         ensemble.serve(2, 3);
@@ -152,7 +153,7 @@ final class RecoveredForkScenarioTest {
 
     @Test
     void lostServersThatAlreadyServeStopWhenTheRecoveredVoterServes() {
-        ForkedEnsemble ensemble = withLostMajority(false);
+        ScriptedOperator ensemble = withLostMajority(false);
         ensemble.recover(1, false);
         ensemble.serve(2, 3);
         ensemble.site.scenario().pass(5);
@@ -164,7 +165,7 @@ final class RecoveredForkScenarioTest {
 
     @Test
     void aRestoredMajorityBeatsAnAbandonedRecovery() {
-        ForkedEnsemble ensemble = withLostMajority(false);
+        ScriptedOperator ensemble = withLostMajority(false);
         ensemble.serve(2, 3);
         ensemble.fill(ensemble.site.backUp(3), 2, 3);
         ensemble.recover(1, true);
@@ -178,7 +179,7 @@ final class RecoveredForkScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aRecoveryThatServesBeatsAnAbandonedOne(boolean reconfigurable) {
-        ForkedEnsemble ensemble = withLostMajority(reconfigurable);
+        ScriptedOperator ensemble = withLostMajority(reconfigurable);
         ensemble.recover(1, false);
         ensemble.recover(3, true);
         ensemble.serve(1);
@@ -187,7 +188,7 @@ final class RecoveredForkScenarioTest {
         ensemble.site.scenario().pass(5);
         if (!reconfigurable) {
             ensemble.stop(1);
-            ensemble.site.configure(1, ForkedEnsemble.THREE);
+            ensemble.site.configure(1, ScriptedOperator.THREE);
         }
 
         ensemble.start(1);
@@ -198,7 +199,7 @@ final class RecoveredForkScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aLostServerThatWentOnAloneElectsOnlyARecoveryThatHasSeenIt(boolean isRecovered) {
-        ForkedEnsemble ensemble = withLostMajority(false);
+        ScriptedOperator ensemble = withLostMajority(false);
         if (isRecovered) {
             ensemble.recover(2, true);
         } else {
@@ -214,7 +215,7 @@ final class RecoveredForkScenarioTest {
 
     @Test
     void aForgottenObserverDoesNotStopVotersThatWereRestoredAfterARecovery() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false, ForkedEnsemble.THREE.withObserver(4)).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(false, ScriptedOperator.THREE.withObserver(4)).begun();
         IntConsumer backup = ensemble.backUpAndWrite();
         ensemble.stop(2, 3, 4);
         ensemble.recover(1, true);
@@ -232,8 +233,8 @@ final class RecoveredForkScenarioTest {
 
     @Test
     void aRecoveredObserverWaitsBesideEmptyVoters() {
-        Members members = ForkedEnsemble.THREE.withObserver(4);
-        ForkedEnsemble ensemble = new ForkedEnsemble(false, members).begun();
+        Members members = ScriptedOperator.THREE.withObserver(4);
+        ScriptedOperator ensemble = new ScriptedOperator(false, members).begun();
         ensemble.empty(1, 2, 3);
         ensemble.recover(4, false);
         ensemble.site.configure(4, members);
@@ -247,7 +248,8 @@ final class RecoveredForkScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aForgottenObserverDoesNotStopVotersThatBeganAfreshAfterARecovery(boolean reconfigurable) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable, ForkedEnsemble.THREE.withObserver(4)).begun();
+        ScriptedOperator ensemble =
+                new ScriptedOperator(reconfigurable, ScriptedOperator.THREE.withObserver(4)).begun();
         ensemble.stop(2, 3, 4);
         ensemble.recover(1, true);
         ensemble.serve(1, 4, 2);
@@ -264,7 +266,7 @@ final class RecoveredForkScenarioTest {
 
     @Test
     void restoredVotersReportOneThatStillHasTheMembersOfItsRecovery() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(false).begun();
         IntConsumer backup = ensemble.backUpAndWrite();
         ensemble.stop(2, 3);
         ensemble.recover(1, false);
@@ -279,14 +281,14 @@ final class RecoveredForkScenarioTest {
 
     @Test
     void aRecoveryWithWritesStaysTheAdvisedSurvivor() {
-        ForkedEnsemble ensemble = withLostMajority(false);
+        ScriptedOperator ensemble = withLostMajority(false);
         ensemble.serve(2, 3);
         ensemble.stop(2, 3);
         ensemble.recover(1, false);
         ensemble.serve(1);
         ensemble.write(1, 3);
         ensemble.stop(1);
-        ensemble.site.configure(1, ForkedEnsemble.THREE);
+        ensemble.site.configure(1, ScriptedOperator.THREE);
 
         ensemble.assertWait(1, 2);
 
@@ -297,7 +299,7 @@ final class RecoveredForkScenarioTest {
 
     @Test
     void aRestoreWithTheWeightsOfARecoveryDoesNotOverruleTheOtherRestores() {
-        ForkedEnsemble ensemble = withLostMajority(true);
+        ScriptedOperator ensemble = withLostMajority(true);
         Tree tree = ensemble.site.files(3).loadAsZooKeeper().tree().withZxid(Zxid.of(101_000, 1));
         ensemble.recover(1, false);
         ensemble.fill(
@@ -316,7 +318,7 @@ final class RecoveredForkScenarioTest {
 
     @Test
     void anEmptyServerForgetsARecoveryThatARestoreHasReplaced() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(false).begun();
         IntConsumer backup = ensemble.backUpAndWrite();
         ensemble.stop(2, 3);
         ensemble.recover(1, true);
@@ -334,7 +336,7 @@ final class RecoveredForkScenarioTest {
 
     @Test
     void aLostServerForgetsARecoveryThatAFreshStartHasReplaced() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(false).begun();
         ensemble.stop(2, 3);
         ensemble.recover(1, true);
         ensemble.assertServe(Set.of(1), 1, 2);
@@ -357,9 +359,10 @@ final class RecoveredForkScenarioTest {
     @ParameterizedTest
     @CsvSource({"false,false,false", "false,false,true", "false,true,false", "true,false,false", "true,false,true"})
     void aBystanderOfAnAbandonedDrillDoesNotStopTheMajority(boolean reconfigurable, boolean votes, boolean keepsDrill) {
-        Members members = votes ? ForkedEnsemble.THREE.withVoter(4).withVoter(5) : ForkedEnsemble.THREE.withObserver(4);
+        Members members =
+                votes ? ScriptedOperator.THREE.withVoter(4).withVoter(5) : ScriptedOperator.THREE.withObserver(4);
         int[] majority = votes ? new int[] {2, 3, 5} : new int[] {2, 3};
-        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable, members);
+        ScriptedOperator ensemble = new ScriptedOperator(reconfigurable, members);
         ensemble.serve(majority);
         ensemble.serve(1, 4);
         ensemble.write(3, 1);
@@ -392,7 +395,7 @@ final class RecoveredForkScenarioTest {
 
     @Test
     void aWaitingObserverSoonNoticesThatTheVotersHaveALeader() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false, ForkedEnsemble.THREE.withObserver(4)).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(false, ScriptedOperator.THREE.withObserver(4)).begun();
         ensemble.stop(2, 3);
         ensemble.empty(1);
         ensemble.assertWait(1, 2);
@@ -403,7 +406,7 @@ final class RecoveredForkScenarioTest {
 
     @Test
     void anAbandonedRecoveryOfARestoreJoinsTheOtherRestores() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(false).begun();
         ensemble.fill(ensemble.backUpAndWrite(), 1, 2, 3);
         ensemble.recover(1, true);
         ensemble.serve(2, 3);

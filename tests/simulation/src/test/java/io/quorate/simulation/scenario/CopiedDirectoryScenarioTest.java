@@ -18,12 +18,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Directories that have one server's files, and have then been used separately.
-final class CopiedForkScenarioTest {
+final class CopiedDirectoryScenarioTest {
     private static final Members OBSERVED = new Members(List.of(1), List.of(2));
 
     /// Server 1 has made write 1 standalone, and servers 2 and 3 have copies of its files.
-    private static ForkedEnsemble copied(boolean onlySnapshotsAndLogs) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+    private static ScriptedOperator copied(boolean onlySnapshotsAndLogs) {
+        ScriptedOperator ensemble = new ScriptedOperator(false);
         ensemble.runAlone(1, 1);
         ensemble.fill(ensemble.site.copy(1), 2, 3);
         if (onlySnapshotsAndLogs) {
@@ -37,7 +37,7 @@ final class CopiedForkScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anOriginalWithFurtherWritesDoesNotElectACopy(boolean onlySnapshotsAndLogs) {
-        ForkedEnsemble ensemble = copied(onlySnapshotsAndLogs);
+        ScriptedOperator ensemble = copied(onlySnapshotsAndLogs);
         ensemble.runAlone(1, 2);
 
         ensemble.assertWait(1, 2);
@@ -49,7 +49,7 @@ final class CopiedForkScenarioTest {
 
     @Test
     void equalCopiesElectEachOther() {
-        ForkedEnsemble ensemble = copied(false);
+        ScriptedOperator ensemble = copied(false);
 
         ensemble.assertServe(Set.of(1), 2, 3);
         ensemble.assertServe(Set.of(1), 1);
@@ -57,7 +57,7 @@ final class CopiedForkScenarioTest {
     }
 
     /// Leaves the files of a standalone ZooKeeper, with the same znodes.
-    private static void moveToEpochZero(ForkedEnsemble ensemble, int server, int txns) {
+    private static void moveToEpochZero(ScriptedOperator ensemble, int server, int txns) {
         Tree tree = ensemble.site.files(server).loadAsZooKeeper().tree();
         ensemble.empty(server);
         Scenario scenario = ensemble.site.scenario();
@@ -68,7 +68,7 @@ final class CopiedForkScenarioTest {
 
     @Test
     void onlyEqualCopiesOfAStandaloneZooKeeperElectEachOther() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        ScriptedOperator ensemble = new ScriptedOperator(false);
         for (int server : List.of(2, 1)) {
             ensemble.runAlone(server, server);
             moveToEpochZero(ensemble, server, 100 - server);
@@ -86,7 +86,7 @@ final class CopiedForkScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aStandaloneZooKeeperLeadsAUsedMachineOutOfEpochZero(boolean isCopy) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        ScriptedOperator ensemble = new ScriptedOperator(false);
         ensemble.runAlone(3, 1);
         if (isCopy) {
             ensemble.fill(ensemble.site.copy(3), 2);
@@ -107,7 +107,7 @@ final class CopiedForkScenarioTest {
 
     @Test
     void unusedClonesOfAnOlderImageYieldToDataWithoutAnId() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        ScriptedOperator ensemble = new ScriptedOperator(false);
         ensemble.runAlone(1);
         IntConsumer image = ensemble.site.copy(1);
         ensemble.empty(1);
@@ -120,7 +120,7 @@ final class CopiedForkScenarioTest {
 
     @Test
     void unusedMachinesOfOneImageYieldToTheOneWithWrites() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        ScriptedOperator ensemble = new ScriptedOperator(false);
         ensemble.runAlone(1);
         ensemble.fill(ensemble.site.copy(1), 2, 3);
         ensemble.runAlone(1, 1);
@@ -134,7 +134,7 @@ final class CopiedForkScenarioTest {
     @ValueSource(booleans = {false, true})
     void aUsedMachineThatListsItselfAsAVoterJoinsAnOnlyVoter(boolean isCopy) {
         Members one = Members.STANDALONE.withVoter(1);
-        ForkedEnsemble ensemble = new ForkedEnsemble(true, one);
+        ScriptedOperator ensemble = new ScriptedOperator(true, one);
         ensemble.serve(1);
         ensemble.write(1, 1);
         if (isCopy) {
@@ -155,14 +155,14 @@ final class CopiedForkScenarioTest {
 
     @Test
     void theOriginalWaitsIfCopiesServeWithoutItsLastWrite() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        ScriptedOperator ensemble = new ScriptedOperator(false);
         ensemble.site.configure(1, Members.STANDALONE);
         ensemble.serve(1);
         ensemble.write(1, 1);
         ensemble.fill(ensemble.site.copy(1), 2, 3);
         ensemble.write(1, 2);
         ensemble.stop(1);
-        ensemble.site.configure(1, ForkedEnsemble.THREE);
+        ensemble.site.configure(1, ScriptedOperator.THREE);
         ensemble.serve(2, 3);
 
         ensemble.assertWait(1);
@@ -179,7 +179,7 @@ final class CopiedForkScenarioTest {
 
     @Test
     void aRestoreOverHttpIsAWriteThatTheCopiesLack() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        ScriptedOperator ensemble = new ScriptedOperator(false);
         ensemble.site.configure(1, Members.STANDALONE);
         ensemble.serve(1);
         ensemble.write(1, 1);
@@ -189,7 +189,7 @@ final class CopiedForkScenarioTest {
         ensemble.site.scenario().machine(1).restore(older);
         ensemble.assertServe(Set.of(1), 1);
         ensemble.stop(1);
-        ensemble.site.configure(1, ForkedEnsemble.THREE);
+        ensemble.site.configure(1, ScriptedOperator.THREE);
         ensemble.serve(2, 3);
 
         ensemble.assertWait(1);
@@ -197,7 +197,7 @@ final class CopiedForkScenarioTest {
 
     @Test
     void restoresThatWereOnlyLookedAtLoseNothing() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(false).begun();
         ensemble.fill(ensemble.site.backUp(3), 1, 2, 3);
         List.of(1, 2, 3).forEach(ensemble::runAlone);
 
@@ -207,7 +207,7 @@ final class CopiedForkScenarioTest {
 
     @Test
     void copiesWithDifferentWritesDoNotElectEachOther() {
-        ForkedEnsemble ensemble = copied(false);
+        ScriptedOperator ensemble = copied(false);
         ensemble.runAlone(1, 2);
         ensemble.runAlone(2, 3);
 
@@ -217,8 +217,8 @@ final class CopiedForkScenarioTest {
         assertThat(ensemble.reportsLostWrites(2)).isTrue();
     }
 
-    private static ForkedEnsemble observedOnlyVoter() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false, OBSERVED);
+    private static ScriptedOperator observedOnlyVoter() {
+        ScriptedOperator ensemble = new ScriptedOperator(false, OBSERVED);
         ensemble.serve(1, 2);
         ensemble.write(1, 1);
         return ensemble;
@@ -226,7 +226,7 @@ final class CopiedForkScenarioTest {
 
     @Test
     void theObserverOfAnOnlyVoterRunsAloneWithoutUnseatingIt() {
-        ForkedEnsemble ensemble = observedOnlyVoter();
+        ScriptedOperator ensemble = observedOnlyVoter();
         ensemble.runAlone(2);
 
         ensemble.rejoin(2);
@@ -240,7 +240,7 @@ final class CopiedForkScenarioTest {
 
     @Test
     void theObserverKeepsWhatItsOnlyVoterHasLost() {
-        ForkedEnsemble ensemble = observedOnlyVoter();
+        ScriptedOperator ensemble = observedOnlyVoter();
         ensemble.empty(1);
 
         ensemble.assertServe(Set.of(), 1);
@@ -252,7 +252,7 @@ final class CopiedForkScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void replacementsFromTheFirstImageDoNotOverruleTheSurvivor(boolean areFirst) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        ScriptedOperator ensemble = new ScriptedOperator(false);
         ensemble.runAlone(1);
         IntConsumer image = ensemble.site.copy(1);
         ensemble.fill(image, 2, 3);
@@ -271,7 +271,7 @@ final class CopiedForkScenarioTest {
     @ParameterizedTest
     @ValueSource(strings = {"Quorate", "ZooKeeper", "standalone ZooKeeper"})
     void filesMayBeCopiedOverDirectoriesThatWereTriedOut(String source) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(false).begun();
         ensemble.stop(1, 2, 3);
         if (source.equals("ZooKeeper")) {
             ensemble.site.removeQuoratesFiles(3);
@@ -287,7 +287,7 @@ final class CopiedForkScenarioTest {
                 ensemble.serve(server);
                 ensemble.stop(server);
             }
-            ensemble.site.configure(server, ForkedEnsemble.THREE);
+            ensemble.site.configure(server, ScriptedOperator.THREE);
             Map<Path, byte[]> merged = ensemble.site.files(server).contents();
             merged.putAll(files);
             ensemble.site.files(server).replaceWith(merged);
@@ -298,7 +298,7 @@ final class CopiedForkScenarioTest {
 
     @Test
     void zooKeeperMayHaveContinuedDirectoriesThatWereTriedOut() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false);
+        ScriptedOperator ensemble = new ScriptedOperator(false);
         List<Map<Path, byte[]>> records = new ArrayList<>();
         for (int server : List.of(1, 2, 3)) {
             ensemble.site.configure(server, Members.STANDALONE);
@@ -307,7 +307,7 @@ final class CopiedForkScenarioTest {
             ensemble.stop(server);
             records.add(ensemble.site.files(server).contents());
             ensemble.empty(server);
-            ensemble.site.configure(server, ForkedEnsemble.THREE);
+            ensemble.site.configure(server, ScriptedOperator.THREE);
             ensemble.site.scenario().faults().jumpClock(server, 3_600_000);
         }
         ensemble.begunByZooKeeper().stop(1, 2, 3);

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// `quorate restore` on some of the servers. See `docs/decisions/restoring.md`.
-final class RestoredForkScenarioTest {
+/// `quorate restore` on some of the servers. See `docs/decisions/histories.md`.
+final class RestoredBackupScenarioTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aRestoredMajorityIsServed(boolean reconfigurable) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(reconfigurable).begun();
         ensemble.fill(ensemble.backUpAndWrite(), 1, 2);
 
         ensemble.assertWait(1);
@@ -30,7 +30,7 @@ final class RestoredForkScenarioTest {
 
     @Test
     void aRestoreIsServedAmongZooKeepers() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(false).begun();
         ensemble.fill(ensemble.backUpAndWrite(), 1, 2, 3);
         ensemble.site.install(1, Software.ZOOKEEPER);
 
@@ -41,7 +41,7 @@ final class RestoredForkScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aRestoredMinorityWaits(boolean reconfigurable) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(reconfigurable).begun();
         IntConsumer backup = ensemble.backUpAndWrite();
 
         for (int server : List.of(1, 2, 3)) {
@@ -54,7 +54,7 @@ final class RestoredForkScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aRestoredAnEmptyAndAnIntactServerOfferBothChoices(boolean keepsRestore) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(keepsRestore).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(keepsRestore).begun();
         ensemble.fill(ensemble.backUpAndWrite(), 1);
         ensemble.empty(2);
         ensemble.stop(3);
@@ -74,7 +74,7 @@ final class RestoredForkScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void differentRestoresWaitForARecovery(boolean reconfigurable) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(reconfigurable).begun();
         ensemble.fill(ensemble.backUpAndWrite(), 1);
         ensemble.fill(ensemble.site.backUp(3), 2);
         ensemble.empty(3);
@@ -89,7 +89,7 @@ final class RestoredForkScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aBackupSeedsOneServerEvenIfTheOthersAreFirst(boolean reconfigurable) {
-        ForkedEnsemble ensemble = new ForkedEnsemble(reconfigurable).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(reconfigurable).begun();
         ensemble.fill(ensemble.backUpAndWrite(), 1);
         ensemble.empty(2, 3);
         ensemble.serve(2, 3);
@@ -99,7 +99,7 @@ final class RestoredForkScenarioTest {
 
     @Test
     void aRestoredStandaloneServerGrowsAsSoonAsASecondRuns() {
-        ForkedEnsemble ensemble = new ForkedEnsemble(false).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(false).begun();
         IntConsumer backup = ensemble.site.backUp(3);
         ensemble.empty(2, 3);
         ensemble.fill(backup, 1);

@@ -11,16 +11,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The power fails in each disk operation with which a server begins or takes a new history.
-final class InterruptedForkScenarioTest {
+final class InterruptedJoinScenarioTest {
 
     /// The long check tries every operation.
     private static final int STRIDE = Boolean.getBoolean("tests.long") ? 1 : 13;
 
     /// @param slip leaves `victim` stopped
-    private static void interrupt(int victim, Consumer<ForkedEnsemble> slip, Set<Integer> writes, int... quorum) {
+    private static void interrupt(int victim, Consumer<ScriptedOperator> slip, Set<Integer> writes, int... quorum) {
         boolean isReached = true;
         for (int operation = 1; isReached; operation += STRIDE) {
-            ForkedEnsemble ensemble = new ForkedEnsemble(operation % 2 == 0).begun();
+            ScriptedOperator ensemble = new ScriptedOperator(operation % 2 == 0).begun();
             slip.accept(ensemble);
             IntStream.of(quorum).filter(server -> server != victim).forEach(ensemble::start);
             isReached = ensemble.site.startAndCutPowerIn(victim, operation);
@@ -40,7 +40,7 @@ final class InterruptedForkScenarioTest {
     void aServerThatRejoinsCausesNoElection(boolean amongZooKeepers) {
         boolean isReached = true;
         for (int operation = 1; isReached; operation += STRIDE) {
-            ForkedEnsemble ensemble = new ForkedEnsemble(false);
+            ScriptedOperator ensemble = new ScriptedOperator(false);
             (amongZooKeepers ? ensemble.begunByZooKeeper() : ensemble.begun()).fill(ensemble.site.backUp(3), 1);
             ensemble.site.install(1, Software.QUORATE);
             long epoch = ensemble.epoch(3);

@@ -289,7 +289,10 @@ public final class ZabChecker implements SimulationListener {
             }
             case Effect.StateChanged(var state, var detail) -> changed(server, state, detail);
             case Effect.SaveConfigurations(Configurations next) -> {
-                server.configFiles.checkVersionIncreases(next);
+                // An empty server takes the list of any leader with a quorum, whatever its version.
+                if (server.disk.currentEpoch() > 0) {
+                    server.configFiles.checkVersionIncreases(next);
+                }
                 server.configFiles.onSaveRequested(next, server.disk.pendingCommands());
                 activated(server, next.current());
             }

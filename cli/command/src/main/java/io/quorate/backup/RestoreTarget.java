@@ -12,6 +12,7 @@ import io.quorate.runtime.survivor.RestoredDirectory;
 import io.quorate.storage.Disk;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.EpochFiles;
+import io.quorate.storage.directory.RejoinFiles;
 import io.quorate.storage.directory.LogLocation;
 import io.quorate.storage.directory.UnfinishedCommands;
 import io.quorate.storage.snapshot.SnapshotFile;
@@ -42,7 +43,7 @@ record RestoreTarget(Path data, Path log) {
 
     /// What an interrupted restore may have put in place before its snapshot.
     private static final List<String> BESIDE_SNAPSHOT =
-            List.of(EpochFiles.ACCEPTED, EpochFiles.CURRENT, DataDirectory.FORK);
+            List.of(EpochFiles.ACCEPTED, EpochFiles.CURRENT, RejoinFiles.ROSTER);
 
     static RestoreTarget ofConfig(Path file) throws IOException {
         ConfiguredServer server = ConfiguredServer.read(file, null, null);

@@ -4,6 +4,7 @@ import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.HistorySummary;
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.voting.Answer;
 import io.quorate.runtime.survivor.Survivor;
@@ -95,8 +96,12 @@ record MemberState(
         return history().last();
     }
 
-    boolean isForeignTo(MemberState other) {
-        return answer != null && other.answer != null && answer.isForeignTo(other.answer);
+    /// A directory that has run standalone gets its own id only when it starts as a member.
+    boolean isForeignTo(MemberState own) {
+        return answer != null
+                && own.answer != null
+                && (answer.isForeignTo(own.answer)
+                        || (answer.hasHistory() && own.answer.lineage().origin() == Lineage.Origin.STANDALONE));
     }
 
     String description() {

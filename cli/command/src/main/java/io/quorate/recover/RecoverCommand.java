@@ -149,7 +149,7 @@ public final class RecoverCommand extends Subcommand {
         long epoch = epoch(membership.self(), survivor, others);
         MembersChange change = MembersChange.of(server, config, keepsMembers, epoch);
         checkFreeSpace(config, survivor);
-        text.plan(change);
+        text.plan(change, others);
         if (!yes) {
             if (!confirms()) {
                 return fail(1, "Nothing was done.");
@@ -174,10 +174,7 @@ public final class RecoverCommand extends Subcommand {
     }
 
     private static Survivor.Ensemble ensembleOf(ServerConfig.Membership membership, List<MemberState> others) {
-        long seenEpoch = others.stream()
-                .mapToLong(MemberState::epoch)
-                .max()
-                .orElse(0);
+        long seenEpoch = others.stream().mapToLong(MemberState::epoch).max().orElse(0);
         List<Long> seenIds = others.stream()
                 .map(MemberState::answer)
                 .filter(Objects::nonNull)

@@ -46,11 +46,15 @@ record RecoveryText(ServerConfig config, Survivor survivor, Consumer<String> say
                         : ".")));
     }
 
-    void plan(MembersChange change) {
+    void plan(MembersChange change, List<MemberState> others) {
+        MemberState own = MemberState.of(config.membership().self(), survivor);
         say.accept("What may be lost:");
-        say.accept("  Every write after zxid "
-                + MemberState.of(config.membership().self(), survivor).last()
+        say.accept("  Every write after zxid " + own.last()
                 + ", even if it was acknowledged. Versions and sequence numbers go back with them.");
+        others.stream()
+                .filter(member -> member.isForeignTo(own))
+                .forEach(member -> say.accept("  The writes that only server " + member.server()
+                        + " has. They may be newer: the zxids of two histories cannot be compared."));
         say.accept("What will be done:");
         say.accept("  A new history begins at epoch " + change.epoch() + ", so zxids and fencing numbers keep rising.");
         say.accept("  All sessions end, with their ephemeral znodes and locks.");

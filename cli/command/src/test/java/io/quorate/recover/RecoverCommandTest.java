@@ -218,7 +218,7 @@ final class RecoverCommandTest {
     @Tag("long")
     @ParameterizedTest
     @ValueSource(ints = {2, SURVIVOR})
-    void aStandaloneStartDoesNotHideWhichSurvivorIsNewer(int alone) throws Exception {
+    void afterAStandaloneStartTheOperatorChoosesBetweenTwoHistories(int alone) throws Exception {
         servers = new ThreeServers(directory, "").start();
         writeWithAndWithoutSurvivor();
         servers.stop();
@@ -232,7 +232,8 @@ final class RecoverCommandTest {
         Files.writeString(servers.config(alone), members);
         servers.launch(2);
 
-        assertThat(recover("--keep-members").refused()).contains("Server 2 has a newer history");
+        assertThat(recover("--keep-members").succeeded())
+                .contains("That is another history", "The writes that only server 2 has");
     }
 
     private void reconfigure(String members) throws Exception {

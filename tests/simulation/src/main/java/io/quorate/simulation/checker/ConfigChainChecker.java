@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// Tracks all proposed configurations and the sequence of activated ones. A configuration is parsed when it is
 /// proposed; the configurations that servers use later must match. I-CONFIG-CHAIN, I-CONFIG-INTERSECT.
 final class ConfigChainChecker {
+    /// An empty server gives its list this version before it takes an older one from a leader.
+    private static final long FORGOTTEN_VERSION = 1;
     /// An activated configuration, and the history at which it became active.
     record Activation(QuorumRule voters, TxnHistory since) {
         long version() {
@@ -191,6 +193,9 @@ final class ConfigChainChecker {
 
     /// Called when a server starts or changes its configurations.
     void checkInUse(TrackedServer server, Configurations configurations) {
+        if (configurations.current().version() == FORGOTTEN_VERSION && server.disk.currentEpoch() == 0) {
+            return;
+        }
         check(server, configurations.current(), "uses");
         check(server, configurations.lastSeen(), "has seen");
         long version = configurations.current().version();

@@ -129,15 +129,15 @@ public final class DataLoss {
     /// less than it has acknowledged. That is harmless for one txn that a quorum of intact disks has.
     private @Nullable SkipReason whyUndetectable(Machine machine, @Nullable Recovered before, Path file, Damage kind) {
         Recovered after = machine.tryReload();
+        if (isOnlyHealingServers() && after != null && hasLostItsId(after)) {
+            return SkipReason.LOST_ID;
+        }
         if (after == null || !after.mayVote()) {
             return null;
         }
         if (before == null || !before.mayVote()) {
             // The second fault hides the first, as when a damaged file is deleted.
             return SkipReason.HIDES_DAMAGE;
-        }
-        if (hasLostItsId(after) && !hasLostItsId(before)) {
-            return SkipReason.LOST_ID;
         }
         if (kind == Damage.DELETED
                 && !machine.mayHeal(machine.storedConfigurations())
@@ -163,9 +163,11 @@ public final class DataLoss {
         return isHarmless ? null : SkipReason.LOOKS_LIKE_CRASH;
     }
 
-    /// Without its id, only the record of its epochs shows that a directory is of this ensemble.
+    /// Only a shared record of an epoch then shows that the directory is of this ensemble, and a power failure on the
+    /// leader can remove that record.
     private static boolean hasLostItsId(Recovered found) {
-        return found.roster().lineage().id() == 0 && found.progress().epochs().isEmpty();
+        return found.roster().lineage().id() == 0
+                && Zxid.max(found.tree().zxid(), found.readable()).isAfter(Zxid.ZERO);
     }
 
     /// An epoch file that has lost digits has no checksum. A server that may heal must notice that

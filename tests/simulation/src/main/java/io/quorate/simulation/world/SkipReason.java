@@ -29,7 +29,7 @@ enum SkipReason {
     COPY_WITHOUT_HISTORY("the copy has no whole history"),
     NO_WITNESS("a quorum would not know of the loss"),
     HIDES_DAMAGE("it hides earlier damage"),
-    LOST_ID("no file would show the history's id"),
+    LOST_ID("the server would lose its history's id"),
     EPOCH_FILE("the epoch file looks valid"),
     LOOKS_LIKE_CRASH("it looks like an interrupted write");
 

@@ -195,8 +195,8 @@ public final class Standing {
 
     private void obeyRecovery(Answer sender, PeerReport theirs) {
         if (theirs.recoveredEpoch() > 0 && !sender.history().isGivenUp() && sender.replaces(own.answer())) {
-            String cause = "Server %s serves the recovery in epoch %d, in which this server has not taken part";
-            right.giveUp(own.answer(), sender, cause.formatted(sender.server(), theirs.recoveredEpoch()));
+            String cause = "Server " + sender.server() + " serves the recovery in epoch " + theirs.recoveredEpoch();
+            right.giveUp(own.answer(), sender, cause + ", in which this server has not taken part");
         }
     }
 

@@ -43,7 +43,7 @@ final class VotingRight {
 
     /// @param next null if no other server limits this one
     void limitTo(@Nullable VotingState next) {
-        Invariant.check(next == null || next.reason() == reason(), "%s is limited to %s", state, next);
+        Invariant.check(next == null || next.reason() == reason(), "a limit changes the reason of %s", state);
         limited = next;
     }
 

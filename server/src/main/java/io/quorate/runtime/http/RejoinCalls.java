@@ -117,7 +117,8 @@ public record RejoinCalls(LiveServerStats stats, @Nullable AuditLog log) {
     private Reply reply(Result result, String reason) {
         ServerId self = stats.config().membership().self();
         Impasse impasse = stats.recentEvents().impasse();
-        boolean hasRivals = impasse != null && impasse.cause() == Impasse.Cause.DIFFERENT_HISTORIES;
+        List<ServerId> rivals =
+                impasse != null && impasse.cause() == Impasse.Cause.DIFFERENT_HISTORIES ? impasse.servers() : List.of();
         return new Reply(
                 self.value(),
                 result,
@@ -128,7 +129,7 @@ public record RejoinCalls(LiveServerStats stats, @Nullable AuditLog log) {
                         ? ""
                         : ImpasseAdvice.holdings(impasse).toString(),
                 impasse == null ? "" : ImpasseAdvice.of(impasse).toString(),
-                hasRivals ? impasse.servers().stream().map(ServerId::value).toList() : List.of());
+                rivals.stream().map(ServerId::value).toList());
     }
 
     private static State state(Status status, boolean waits) {

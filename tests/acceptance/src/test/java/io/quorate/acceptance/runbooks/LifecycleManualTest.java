@@ -153,29 +153,28 @@ final class LifecycleManualTest extends OnTestbed {
     }
 
     @Test
-    void oneOfTwoHistoriesIsChosenAndTheZnodesOfTheOtherComeBack() throws Exception {
+    void aServerWithAnotherHistoryRejoinsAndItsZnodesComeBack() throws Exception {
         Member standalone = testbed.standalone(Flavor.QUORATE, Map.of("preAllocSize", "64"));
         StockClient.createThrough(standalone, "/app");
         standalone.stop();
         install(3, 3);
         ensemble.allExcept(first).forEach(machines::start);
         machines.awaitServing(ensemble.allExcept(first));
-        Member chosen = machines.leader();
-        StockClient.createThrough(chosen, "/new");
+        StockClient.createThrough(machines.leader(), "/new");
         Files.move(standalone.versionTwo(), first.versionTwo());
         machines.start(first);
-        String advice = "Servers 1, 2, 3 have writes of different histories";
+        String advice = "To keep the data that is served, run quorate rejoin 1.";
         Eventually.passes(
                 "it says why it waits", () -> assertThat(first.ask("cond")).contains(advice));
 
         Runbook waiting = section("The ensemble waits");
         assertThat(waiting.typeFailingOn(first)).containsIgnoringWhitespaces(advice);
         assertThat(testbed.quorate("doctor", "--server", first.address()).out()).containsIgnoringWhitespaces(advice);
-        assertThat(waiting.typeOn(chosen, "yes")).contains("That is another history");
-        machines.awaitServing(ensemble.members());
-        assertThat(waiting.confirmOn(chosen)).contains("Mode: leader");
+        assertThat(waiting.typeOn(first, "y")).contains("Server 1 serves the ensemble's data.");
+        waiting.skip();
+        assertThat(waiting.confirmOn(first)).contains("Mode: follower");
         assertThat(topOf(first)).containsExactlyInAnyOrder("new", "zookeeper");
-        assertThat(first.ask("cond")).contains("writes_lost");
+        assertThat(first.ask("cond")).doesNotContain("writes_lost");
 
         Runbook kept = section("Get kept znodes back");
         assertThat(kept.typeOn(first, "y")).contains("/app is back.");
@@ -196,6 +195,7 @@ final class LifecycleManualTest extends OnTestbed {
         first.awaitAdminServer();
         assertThat(Http.get(first.adminPort(), "/health").body()).contains("stop server 1,", "--allow-empty");
         Runbook waiting = section("The ensemble waits");
+        waiting.skip();
         waiting.skip();
         waiting.replace("--keep-members", "--keep-members --allow-empty");
         String _ = waiting.typeOn(first, "yes");

@@ -103,7 +103,8 @@ public record HistorySummary(
                 committed,
                 votes,
                 written,
-                knownEpoch,
+                // Release 0.6.0 omits the epochs of a fork. Its learners would then count as clones.
+                isFork ? Math.clamp(epoch, knownEpoch, Integer.MAX_VALUE) : knownEpoch,
                 hasMore ? Holding.read(in) : Holding.upTo(last));
     }
 }

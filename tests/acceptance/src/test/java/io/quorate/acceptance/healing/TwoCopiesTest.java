@@ -46,6 +46,17 @@ final class TwoCopiesTest extends OnTestbed {
         files = new PreparedFiles(shared);
     }
 
+    /// One fault for each way in which a server can lose txns, epochs or its id. `OneServerTest` has all faults.
+    static List<FileFault> faults() {
+        return List.of(
+                FileFault.EMPTY_DIRECTORY,
+                new FileFault(Harm.FLIPPED_BIT, Target.NEWEST_LOG),
+                new FileFault(Harm.MISSING_FILE, Target.NEWEST_LOG),
+                new FileFault(Harm.TRUNCATION, Target.NEWEST_SNAPSHOT),
+                new FileFault(Harm.MISSING_FILE, Target.CURRENT_EPOCH),
+                new FileFault(Harm.MISSING_FILE, Target.ROSTER));
+    }
+
     @Test
     void aServerWithAnEmptyDirectoryDoesNotElectOneThatIsBehind() throws Exception {
         theOnlyOtherCopyIsDown(FileFault.EMPTY_DIRECTORY);
@@ -75,7 +86,7 @@ final class TwoCopiesTest extends OnTestbed {
     }
 
     @ParameterizedTest
-    @MethodSource("io.quorate.acceptance.harness.FileFault#all")
+    @MethodSource("faults")
     @Tag("long")
     void theOnlyOtherCopyIsDown(FileFault fault) throws Exception {
         Ensemble ensemble = newEnsemble();
@@ -94,7 +105,7 @@ final class TwoCopiesTest extends OnTestbed {
     }
 
     @ParameterizedTest
-    @MethodSource("io.quorate.acceptance.harness.FileFault#all")
+    @MethodSource("faults")
     @Tag("long")
     void bothCopiesAreDamaged(FileFault fault) throws Exception {
         Ensemble ensemble = newEnsemble();

@@ -1,5 +1,6 @@
 package io.quorate.acceptance.life;
 
+import static io.quorate.acceptance.harness.Histories.topOf;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +9,6 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
-import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Eventually;
 import java.io.IOException;
@@ -31,7 +31,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// A sample of the simulation's table of directories, on real servers and beside ZooKeeper.
 @Tag("long")
@@ -40,9 +39,11 @@ final class DirectoryTableTest extends OnTestbed {
     static final Testbed shared = new Testbed();
 
     private static final Pattern ZNODE = Pattern.compile("(?<=/)[a-zA-Z]+-(\\d|damaged|last)");
-    private static final Pattern ADVICE = Pattern.compile("--keep-members|version-2 aside");
-    private static final Pattern COMMAND =
+    private static final Pattern ADVICE = Pattern.compile("--keep-members|quorate rejoin");
+    private static final Pattern RECOVER =
             Pattern.compile("stop server (\\d), run quorate recover ZOO_CFG ([-a-z ]+) there");
+    private static final Pattern REJOIN =
+            Pattern.compile("To keep the data (?:of 1|that is served), run quorate rejoin ([\\d ]+)");
 
     /// ZooKeeper does not say that it waits.
     private static final Duration ZOOKEEPER_PATIENCE = Duration.ofSeconds(8);
@@ -77,11 +78,13 @@ final class DirectoryTableTest extends OnTestbed {
             own empty absent                       | 12   | missing voters (3)  | own-last
             own neighbor neighbor                  | 231  |                     | own-last
             neighbor empty older                   | 123  |                     | own-last
-            own own other                          | 123  |                     | own-last
-            own own other                          | 312  |                     | own-last
-            own other absent                       | 12   | different histories | own-last
-            other own empty                        | 123  | different histories | other-last
-            standalone own other                   | 321  | different histories | standalone-last
+            own own other                          | 123  | that is served      | own-last
+            own own other                          | 312  | that is served      | own-last
+            own own standalone                     | 123  | that is served      | own-last
+            zookeeper zookeeper standalone         | 123  | that is served      | zookeeper-last
+            own other absent                       | 12   | missing voters (3)  | own-last
+            other own empty                        | 123  | data of 1           | other-last
+            standalone own other                   | 321  | data of 1           | standalone-last
             logsDeleted logsDeleted logsDeleted    | 123  |                     |
             logsDeleted logsDeleted own            | 123  |                     | own-last
             logsReplaced logsReplaced logsReplaced | 321  |                     | own-3
@@ -126,31 +129,6 @@ final class DirectoryTableTest extends OnTestbed {
         assertThat(Agreement.assertSameTrees(ensemble).at("/later").stat().getVersion())
                 .isGreaterThanOrEqualTo(acknowledged);
         assertThat(topOf(ensemble.leader())).containsAll(top);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"own", "zookeeper"})
-    void aUsedStandaloneServerWaitsUntilItsDataIsGivenUp(String others) throws Exception {
-        Ensemble ensemble = layOut(Flavor.QUORATE, others + " " + others + " standalone");
-        var _ = start(ensemble, "123");
-        Member waiting = ensemble.member(3);
-
-        for (Member member : ensemble.members()) {
-            Eventually.passes(
-                    member + " gives the advice",
-                    () -> assertThat(member.ask("cond")).contains("stop the waiting servers (3)"));
-        }
-        assertThat(waiting.mode()).isEmpty();
-        assertThat(topOf(ensemble.member(1))).contains(others + "-last");
-        assertThat(znodesInFiles(waiting)).contains("standalone-last");
-
-        waiting.stop();
-        for (Path directory : List.of(waiting.versionTwo(), SourceDirectories.logsOf(waiting))) {
-            Files.move(directory, directory.resolveSibling("version-2.old"));
-        }
-        waiting.start();
-        ensemble.awaitServing();
-        assertThat(topOf(waiting)).contains(others + "-last");
     }
 
     /// Empty also if it does not form.
@@ -210,28 +188,29 @@ final class DirectoryTableTest extends OnTestbed {
                 () -> !member.alive() || member.ask("ruok").equals("imok"));
     }
 
-    /// Of different histories, it chooses that of server 1.
+    /// Of several choices, it keeps the history of server 1.
     private void followAdvice(Ensemble ensemble, String reason) throws IOException {
         for (Member member : ensemble.running()) {
             Eventually.passes(
                     member + " logs why it waits",
-                    () -> assertThat(member.log()).content().contains(reason, "--keep-members"));
+                    () -> assertThat(member.log()).content().contains(reason).containsPattern(ADVICE));
         }
-        Matcher command = COMMAND.matcher(ensemble.running().getLast().ask("cond"));
-        boolean isNamed = command.find();
-        assertThat(isNamed).isNotEqualTo(reason.equals("different histories"));
-        Member survivor = ensemble.member(isNamed ? Integer.parseInt(command.group(1)) : 1);
+        String advice = ensemble.running().getLast().ask("cond");
+        Matcher rejoin = REJOIN.matcher(advice);
+        if (rejoin.find()) {
+            for (String id : rejoin.group(1).split(" ", -1)) {
+                Path config = ensemble.member(Integer.parseInt(id)).config();
+                String _ = testbed.quorate("rejoin", id, "--config", config, "--wait", 0, "--yes")
+                        .succeeded();
+            }
+            return;
+        }
+        Matcher recover = RECOVER.matcher(advice);
+        assertThat(recover.find()).as(advice).isTrue();
+        Member survivor = ensemble.member(Integer.parseInt(recover.group(1)));
         survivor.kill();
-        String _ = testbed.quorate("recover", survivor.config(), isNamed ? command.group(2) : "--keep-members", "--yes")
+        String _ = testbed.quorate("recover", survivor.config(), recover.group(2), "--yes")
                 .succeeded();
-    }
-
-    private static Set<String> topOf(Member member) throws Exception {
-        try (StockClient client = StockClient.connect(List.of(member))) {
-            Set<String> names = new TreeSet<>(client.zk().getChildren("/", false));
-            names.remove("zookeeper");
-            return names;
-        }
     }
 
     /// In any log or snapshot, also those that are kept aside.

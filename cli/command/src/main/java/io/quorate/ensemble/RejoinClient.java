@@ -113,7 +113,8 @@ record RejoinClient(
             return reply;
         } catch (IOException e) {
             throw new CommandException("Server " + server + " (" + address + ") does not reply to this command: "
-                    + e.getMessage() + ". ZooKeeper, and Quorate 0.6.0 and older, lack it.");
+                    + e.getMessage() + ". ZooKeeper, and Quorate 0.6.0 and older, lack it: stop such a server, move its"
+                    + " version-2 aside in dataDir and dataLogDir, and start it.");
         } catch (IllegalArgumentException e) {
             throw new CommandException(String.valueOf(e.getMessage()));
         }

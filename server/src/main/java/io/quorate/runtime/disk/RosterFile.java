@@ -25,7 +25,7 @@ public record RosterFile(ChecksummedFile file) {
         static final Content NONE = new Content(Roster.EMPTY, false);
     }
 
-    /// A damaged roster is replaced by an empty one. The other servers report its content again.
+    /// A damaged roster is replaced by an empty one. The server's epochs then show which history it has.
     public Roster read() {
         return readContent().roster();
     }

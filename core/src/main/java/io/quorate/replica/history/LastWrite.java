@@ -57,7 +57,7 @@ public final class LastWrite {
     /// a changed ACL does not.
     Holding in(Tree tree) {
         if (isBound) {
-            zxid = Zxid.min(zxid, NewestChange.in(tree));
+            zxid = Zxid.min(zxid, NewestChange.in(tree.seal()));
             millis = NewestChange.millisIn(tree);
             isBound = false;
         }

@@ -156,9 +156,16 @@ spec:
             terminationGracePeriodSeconds: 30
             timeoutSeconds: 10
           readinessProbe:
-            httpGet:
-              path: /ready
-              port: admin
+            exec:
+              command:
+              - bash
+              - -c
+              - |-
+                # Not httpGet, whose events lack the reply's body. The body says why the server waits.
+                exec 3<>/dev/tcp/127.0.0.1/8080 || exit
+                printf 'GET /ready HTTP/1.0\r\n\r\n' >&3
+                read -rd '' reply <&3
+                [[ $reply = HTTP/1.?' 200'* ]] || { echo "${reply#*$'\r\n\r\n'}"; exit 1; }
             initialDelaySeconds: 30
             periodSeconds: 2
             timeoutSeconds: 5

@@ -187,7 +187,7 @@ spec:
               containerPort: {{ $port }}
             {{- end }}
           # The admin server starts after the data are loaded, which may take minutes.
-          {{- range $name, $probe := include "quorate.probes" . | fromYaml }}
+          {{- range $name, $probe := include "quorate.probes" $v | fromYaml }}
           {{- include "quorate.overlay" (list $name (get $v $name) $probe) | trim | nindent 10 }}
           {{- end }}
         {{- with $v.sidecars }}{{ toYaml . | nindent 8 }}{{ end }}
@@ -224,5 +224,20 @@ spec:
 {{- define "quorate.probes" }}
 startupProbe: {httpGet: {path: /live, port: admin}, periodSeconds: 2, failureThreshold: 300, terminationGracePeriodSeconds: 30}
 livenessProbe: {httpGet: {path: /live, port: admin}, periodSeconds: 10, timeoutSeconds: 10, failureThreshold: 6, terminationGracePeriodSeconds: 30}
-readinessProbe: {httpGet: {path: /ready, port: admin}, periodSeconds: 2, timeoutSeconds: 5}
+readinessProbe:
+  periodSeconds: 2
+  timeoutSeconds: 5
+  {{- /* Kubernetes rejects a probe with two handlers. */}}
+  {{- if not (pick .readinessProbe "httpGet" "tcpSocket" "grpc") }}
+  exec:
+    command:
+      - bash
+      - -c
+      - |
+        # Not httpGet, whose events lack the reply's body. The body says why the server waits.
+        exec 3<>/dev/tcp/127.0.0.1/{{ .containerPorts.adminServer }} || exit
+        printf 'GET /ready HTTP/1.0\r\n\r\n' >&3
+        read -rd '' reply <&3
+        [[ $reply = HTTP/1.?' 200'* ]] || { echo "${reply#*$'\r\n\r\n'}"; exit 1; }
+  {{- end }}
 {{- end }}

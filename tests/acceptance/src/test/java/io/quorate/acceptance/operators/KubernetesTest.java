@@ -114,14 +114,13 @@ final class KubernetesTest {
                 .isNotEmpty()
                 .allSatisfy(port ->
                         assertThat(ports()).containsEntry(port.getTargetPort().getStrVal(), port.getPort()));
-        assertThat(Stream.of(
-                                container().getStartupProbe(),
-                                container().getLivenessProbe(),
-                                container().getReadinessProbe())
+        assertThat(Stream.of(container().getStartupProbe(), container().getLivenessProbe())
                         .map(Probe::getHttpGet))
                 .allSatisfy(page -> assertThat(page.getPort().getStrVal()).isEqualTo("admin"))
                 .extracting(page -> page.getPath())
-                .containsExactly("/live", "/live", "/ready");
+                .containsExactly("/live", "/live");
+        assertThat(container().getReadinessProbe().getExec().getCommand().getLast())
+                .contains("/dev/tcp/127.0.0.1/" + ports().get("admin") + " ");
     }
 
     @Test

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class Answers {
     /// @param leader the leader or candidate in its vote
     /// @param isAlone whether it has a new history, and is a quorum alone by its own member list
-    record Peer(Answer answer, ServerState state, ServerId leader, String config, boolean isAlone) {
+    /// @param isFresh false for the first notification on a connection, which may repeat one from long ago
+    record Peer(Answer answer, ServerState state, ServerId leader, String config, boolean isAlone, boolean isFresh) {
         boolean isLooking() {
             return state == ServerState.LOOKING;
         }
@@ -50,7 +51,7 @@ final class Answers {
         }
         EnsembleConfig theirs = answer.lineage().isNew() ? membership.tryParse(notification.config()) : null;
         boolean isAlone = theirs != null && theirs.isQuorum(List.of(from));
-        peers.put(from, new Peer(answer, notification.state(), leader, notification.config(), isAlone));
+        peers.put(from, new Peer(answer, notification.state(), leader, notification.config(), isAlone, before != null));
     }
 
     /// The answer of a damaged server stays, because such a server exits while it waits.

@@ -89,6 +89,9 @@ record Verdicts(
                 .findFirst()
                 .orElse(side.getFirst());
         if (isCloneOf(served, side)) {
+            if (!answers.voters(Peer::isFresh).containsAll(side)) {
+                return waiting(side, served, List.of());
+            }
             own.setApart();
         }
         Answer self = own.answer();
@@ -107,7 +110,7 @@ record Verdicts(
     }
 
     /// Each epoch of a history was accepted by a quorum, so some server of every quorum knows it. Only an epoch from
-    /// before this server's start is older than all notifications.
+    /// before this server's start is older than all fresh notifications.
     private boolean isCloneOf(Answer served, List<Answer> side) {
         Answer self = own.answer();
         long epoch = self.history().epoch();

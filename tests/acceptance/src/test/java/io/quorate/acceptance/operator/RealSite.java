@@ -167,7 +167,8 @@ final class RealSite implements Site, AutoCloseable {
         machine.isLaunching = true;
     }
 
-    /// Fails if this release has exited by itself. Only a rejoining server may refuse to run standalone.
+    /// Fails if this release has exited by itself. Only a rejoining server may refuse to run standalone, and a
+    /// recovered one may refuse its first start. The operator then undoes the recovery, as the message says.
     private boolean runs(Machine machine) {
         Member member = machine.member;
         if (machine.isStarted && !member.alive()) {
@@ -175,12 +176,20 @@ final class RealSite implements Site, AutoCloseable {
             note(member.id(), "EXITED with code " + member.exitCode());
             if (machine.software != Software.QUORATE) {
                 counters.count(OperatorRun.EXEMPT + machine.software + " has exited by itself");
+            } else if (hasRefusedFirstStart(member)) {
+                assertThat(rejoin(member.id())).as("the recovery is undone").isTrue();
+                start(member.id());
             } else if (!machine.isStandalone
                     || !Files.exists(member.versionTwo().resolve(RejoinFiles.MARKER))) {
                 throw new AssertionError("server " + member.id() + " has exited with code " + member.exitCode());
             }
         }
         return machine.isStarted;
+    }
+
+    private static boolean hasRefusedFirstStart(Member member) {
+        String log = member.lastLines();
+        return log.lastIndexOf("undo the recovery") > log.lastIndexOf("LOOKING");
     }
 
     @Override

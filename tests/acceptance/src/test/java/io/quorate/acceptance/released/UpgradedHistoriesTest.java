@@ -13,6 +13,7 @@ import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.acceptance.harness.Testbed;
 import io.quorate.harness.Command;
+import io.quorate.harness.Mode;
 import io.quorate.storage.directory.RejoinFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,11 +59,25 @@ final class UpgradedHistoriesTest extends OnTestbed {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"RESTORE", "RECOVERY", "ZOOKEEPER"})
     void aRollingUpgradeWithTheLeaderFirstAndBack(Past past) throws Exception {
         startAfter(past);
         roll(true, true);
         roll(false, true);
+    }
+
+    /// The earlier release takes its next start as the only voter for the beginning of another history.
+    @Test
+    void anObserverWaitsIfItsOnlyVoterGoesBackFirst() throws Exception {
+        startAfter(Past.ONLY_VOTER_WITH_OBSERVER);
+        roll(true, true);
+
+        first.stop();
+        start(false, List.of(first));
+
+        awaitWaiting(ensemble.member(2), "run quorate rejoin 2.");
+        rejoin(ensemble.member(2));
+        writeAndAssertAll();
     }
 
     @ParameterizedTest
@@ -212,9 +227,13 @@ final class UpgradedHistoriesTest extends OnTestbed {
         assertThat(filesSetAside()).isSubsetOf(setAside);
     }
 
+    /// On the voters. An observer of 0.6.0 keeps its files and takes a snapshot when its only voter is upgraded.
     private List<Path> filesSetAside() throws IOException {
         List<Path> all = new ArrayList<>();
         for (Member member : ensemble.members()) {
+            if (member.is(Mode.OBSERVER)) {
+                continue;
+            }
             try (var files = Files.newDirectoryStream(member.versionTwo(), "{replaced,damaged}-*")) {
                 files.forEach(all::add);
             }

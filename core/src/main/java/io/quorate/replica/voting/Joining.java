@@ -1,10 +1,10 @@
 package io.quorate.replica.voting;
 
-import io.quorate.model.ServerId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.Lineage;
 import io.quorate.protocol.peer.PeerMessage.LeaderInfo;
+import io.quorate.protocol.peer.Vote;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.history.History;
@@ -28,14 +28,13 @@ public record Joining(
 
     /// The leader by its LEADERINFO, which has the last word on its lineage: a notification may be outdated.
     private Answer leaderBy(LeaderInfo info) {
-        ServerId leader = election.vote().leader();
-        Answer known = answers.of(leader);
+        Vote vote = election.vote();
+        Answer known = answers.of(vote.leader());
         Lineage lineage = info.lineage();
-        boolean hasTxns = known == null
-                || known.history().hasTxns()
-                || election.vote().zxid().isAfter(Zxid.ZERO);
+        boolean hasTxns =
+                known == null || known.history().hasTxns() || vote.zxid().isAfter(Zxid.ZERO);
         return new Answer(
-                leader,
+                vote.leader(),
                 HistorySummary.ofVote(info.newEpoch(), hasTxns ? Zxid.startOf(info.newEpoch()) : Zxid.ZERO),
                 lineage == null ? Lineage.NONE : lineage,
                 lineage == null,
@@ -44,18 +43,16 @@ public record Joining(
 
     /// Whether this server has writes that it must not give up for that leader.
     public boolean refuses(LeaderInfo info) {
-        if (!rollbacks.isEnabled()) {
-            return false;
-        }
         // ZooKeeper's notifications do not show that it has never accepted the epoch of a clone.
-        if (info.lineage() == null
-                && info.newEpoch() < history.currentEpoch()
-                && !marks.hasSynchronized()
+        boolean isAhead = info.newEpoch() < history.currentEpoch() && !marks.hasSynchronized();
+        if (rollbacks.isEnabled()
+                && info.lineage() == null
+                && isAhead
                 && own.answer().isUsed()) {
             own.setApart();
             publish.run();
         }
-        return own.answer().staysApartFrom(leaderBy(info));
+        return rollbacks.isEnabled() && own.answer().staysApartFrom(leaderBy(info));
     }
 
     /// Whether this server joins as if it were empty. Its epochs would make the leader step down.

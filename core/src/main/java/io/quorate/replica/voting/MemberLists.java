@@ -46,8 +46,7 @@ public final class MemberLists {
         }
         EnsembleConfig theirs = self.hasHistory() ? null : membership.tryParse(notification.config());
         if (theirs != null && theirs.isQuorum(List.of(self.server()))) {
-            // It would serve an empty tree.
-            return false;
+            return false; // it would serve an empty tree
         }
         if (notification.state() != ServerState.LOOKING && isLeftOver(from, notification)) {
             forgetVersionAbove(notification.config());
@@ -67,9 +66,9 @@ public final class MemberLists {
         EnsembleConfig theirs = membership.tryParse(notification.config());
         boolean changesNothing =
                 theirs != null && theirs.withVersion(version.value()).equals(membership.config());
+        boolean isAhead = version.epoch() > notification.vote().peerEpoch();
         return (version.value() == firstVersion || changesNothing)
-                && (version.isEpochStart()
-                        || version.epoch() > notification.vote().peerEpoch())
+                && (version.isEpochStart() || isAhead)
                 && speaksForQuorum;
     }
 
@@ -89,9 +88,8 @@ public final class MemberLists {
 
     private void forgetVersionAbove(String text) {
         EnsembleConfig theirs = membership.isReconfigurable() ? membership.tryParse(text) : null;
-        if (theirs != null
-                && Membership.hasVersion(theirs)
-                && theirs.version() < membership.config().version()) {
+        long version = membership.config().version();
+        if (theirs != null && Membership.hasVersion(theirs) && theirs.version() < version) {
             membership.forgetVersion();
         }
     }

@@ -2,6 +2,8 @@ package io.quorate.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.peer.ServerState;
+import io.quorate.replica.Event;
 import io.quorate.simulation.operator.Members;
 import io.quorate.simulation.operator.Site.Advice;
 import io.quorate.simulation.operator.Software;
@@ -10,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -189,6 +192,33 @@ final class LoneServerScenarioTest {
         ensemble.assertServe(Set.of(1, 2), 2, 3);
         assertThat(ensemble.epoch(3)).isOne();
         assertThat(ensemble.site.adviceOf(1)).isEqualTo(new Advice.Rejoin(List.of(1)));
+    }
+
+    /// A new connection first repeats the sender's last notification for this server, however old that is.
+    @Test
+    void outdatedNotificationsMakeNoClone() {
+        ScriptedOperator ensemble = new ScriptedOperator(false);
+        Scenario scenario = ensemble.site.scenario();
+        Map<Integer, Event.NotificationReceived> outdated = new TreeMap<>();
+        scenario.watch(1, moment -> {
+            if (moment instanceof Event.NotificationReceived received
+                    && received.notification().state() != ServerState.LOOKING) {
+                outdated.putIfAbsent((int) received.from().value(), received);
+            }
+            return false;
+        });
+        ensemble.begun().stop(1, 2, 3);
+        ensemble.serve(1, 2, 3);
+        ensemble.write(3, 2);
+        ensemble.stop(1);
+        ensemble.site.setCutOff(1, true);
+        ensemble.assertWait(1);
+
+        outdated.values().forEach(notification -> scenario.faults().deliverLate(1, notification));
+        scenario.pass(1);
+        ensemble.site.setCutOff(1, false);
+
+        ensemble.assertServe(Set.of(1, 2), 1);
     }
 
     /// The first notifications for it are the last ones from its former time, which show no write.

@@ -167,6 +167,10 @@ export const CONDITIONS = {
     '正在提供服务的数据（%s）：%s。',
   'The data that waits on %s: %s.':
     '等待中的数据（%s）：%s。',
+  'Start the missing voters (%s): the running ones have different histories. %s If they are lost for good, stop the server whose data you need, run quorate recover ZOO_CFG --keep-members there, and start it.':
+    '启动缺席的投票服务器（%s）：正在运行的服务器持有不同的历史。%s 如果已永久丢失，请停止持有所需数据的服务器，在其上运行 quorate recover ZOO_CFG --keep-members，然后启动它。',
+  'no details were reported; see quorate status --all':
+    '未报告详情，请查看 quorate status --all',
   'txns up to zxid %s':
     '事务到 zxid %s',
   '%s znodes, last write at zxid %s':

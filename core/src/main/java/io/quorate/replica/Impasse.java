@@ -11,7 +11,7 @@ import java.util.List;
 /// @param survivor the voter with the best history among those that are present, on which to run `quorate recover`;
 ///     or the server that leads
 /// @param last the last txn that such a recovery surely keeps; {@link Zxid#ZERO} if it can read none
-/// @param sides the histories between which the operator must choose; empty for the other causes
+/// @param sides the histories between which the operator must choose; empty if there is no choice
 public record Impasse(Cause cause, List<ServerId> servers, ServerId survivor, Zxid last, List<Side> sides) {
 
     public enum Cause {
@@ -55,6 +55,10 @@ public record Impasse(Cause cause, List<ServerId> servers, ServerId survivor, Zx
 
     /// Whether `quorate rejoin` on that server ends the wait, or is a part of what ends it.
     public boolean awaitsRejoinOf(ServerId server) {
-        return !sides.isEmpty() && servers.contains(server);
+        return awaitsRejoin() && servers.contains(server);
+    }
+
+    public boolean awaitsRejoin() {
+        return cause == Cause.DIFFERENT_HISTORIES || cause == Cause.OTHER_HISTORY;
     }
 }

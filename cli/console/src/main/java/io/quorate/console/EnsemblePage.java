@@ -79,7 +79,7 @@ final class EnsemblePage {
 
     /// The servers that wait for `quorate rejoin`, and what each side holds; null if none waits.
     private static @Nullable Fields rejoin(@Nullable Impasse impasse) {
-        return impasse == null || impasse.sides().isEmpty()
+        return impasse == null || !impasse.awaitsRejoin()
                 ? null
                 : new Fields()
                         .with(

@@ -1,5 +1,6 @@
 package io.quorate.replica.voting;
 
+import io.quorate.model.Acl;
 import io.quorate.model.Stat;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.HistorySummary;
@@ -13,12 +14,16 @@ import io.quorate.replica.history.History;
 import io.quorate.replica.membership.Membership;
 import io.quorate.replica.peers.PeerReports;
 import io.quorate.replica.step.ReplicaClock;
+import io.quorate.tree.Tree;
+import io.quorate.tree.Znode;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.List;
 import java.util.Objects;
 
 /// Describes this server's history, and gives it another id whenever it parts from the history of the other servers.
 final class OwnHistory {
+    private static final long INITIAL_ZNODES = Tree.initial().znodeCount();
+
     private final Settings settings;
     private final Zxid readable;
     private final History history;
@@ -64,8 +69,6 @@ final class OwnHistory {
     boolean isEmpty() {
         return history.currentEpoch() == 0 && !hasTxns();
     }
-
-    // ---- the id
 
     /// Finds out what has happened to the directory since this release last used it.
     void onStart() {
@@ -202,8 +205,6 @@ final class OwnHistory {
         reports.setLineage(lineage().withZooKeeper());
     }
 
-    // ---- the description
-
     void setChosen(boolean chosen, long knownEpoch) {
         isChosen = chosen;
         rollCallEpoch = knownEpoch;
@@ -214,8 +215,14 @@ final class OwnHistory {
     }
 
     private boolean isWritten() {
-        Stat root = Objects.requireNonNull(history.tree().find("/")).stat();
-        return root.pzxid() > 0 || root.mzxid() > 0 || root.numChildren() > 1;
+        Znode root = Objects.requireNonNull(history.tree().find("/"));
+        Stat stat = root.stat();
+        // A hardened server closes the root by itself.
+        boolean hasOwnAcl = stat.aversion() > (root.acl().equals(Acl.READ_ONLY) ? 1 : 0);
+        return stat.pzxid() > 0
+                || stat.mzxid() > 0
+                || hasOwnAcl
+                || history.tree().znodeCount() > INITIAL_ZNODES;
     }
 
     Answer answer() {

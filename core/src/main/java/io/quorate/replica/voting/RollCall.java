@@ -61,11 +61,11 @@ record RollCall(Configurations configurations, List<Answer> answers, boolean may
     Impasse impasse() {
         List<ServerId> absent = new ArrayList<>(configurations.voterIds());
         absent.removeAll(Answers.serversOf(answers));
-        if (!absent.isEmpty()) {
-            return impasse(Cause.ABSENT_VOTERS, absent, List.of());
-        }
         List<Answer> used = matching(answer -> answer.isUsed() && isUsable(answer));
         List<Impasse.Side> sides = sidesOf(used);
+        if (!absent.isEmpty()) {
+            return impasse(Cause.ABSENT_VOTERS, absent, sides.size() > 1 ? sides : List.of());
+        }
         if (sides.size() > 1) {
             return impasse(Cause.DIFFERENT_HISTORIES, Answers.serversOf(used), sides);
         }

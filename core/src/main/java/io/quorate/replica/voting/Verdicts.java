@@ -26,8 +26,6 @@ record Verdicts(
         boolean mayStartEmpty,
         boolean mayBeginByMajority) {
 
-    // ---- without a leader
-
     /// Sets this server's vote, and returns what it waits for; null if it needs no operator.
     ///
     /// @param isIdle whether the end of this server's history is certain, as a roll call needs it
@@ -113,14 +111,14 @@ record Verdicts(
     /// before this server's start is older than all fresh notifications.
     private boolean isCloneOf(Answer served, List<Answer> side) {
         Answer self = own.answer();
-        long epoch = self.history().epoch();
-        return !marks.hasSynchronized()
-                && self.hasHistory()
-                && !self.history().isDamaged()
-                && !self.isForeignTo(served)
-                && answers.isQuorum(side.stream()
-                        .filter(other -> !other.isZooKeeper() && other.history().knownEpoch() < epoch)
-                        .toList());
+        List<Answer> behind = side.stream()
+                .filter(other -> !other.isZooKeeper()
+                        && other.history().knownEpoch() < self.history().epoch())
+                .toList();
+        // Removed voters can elect each other under the id of the only voter that a reconfiguration has left.
+        boolean hasOwnTxns = self.lineage().isNew() && marks.isCommittedMissingOn(served.server());
+        boolean isComparable = self.hasHistory() && !self.history().isDamaged() && !self.isForeignTo(served);
+        return isComparable && !marks.hasSynchronized() && (hasOwnTxns || answers.isQuorum(behind));
     }
 
     private @Nullable Impasse holdRollCall() {
@@ -135,7 +133,9 @@ record Verdicts(
         }
         RollCall call = new RollCall(configurations, looking, mayStartEmpty);
         Impasse impasse = call.impasse();
-        if (impasse != null && !impasse.sides().isEmpty() && self.lineage().origin() == Origin.RECOVERY) {
+        if (impasse != null
+                && impasse.awaitsRejoinOf(self.server())
+                && self.lineage().origin() == Origin.RECOVERY) {
             // The operator chooses anew. The recovery would win as soon as one side has given up.
             own.setApart();
         }
@@ -153,8 +153,6 @@ record Verdicts(
     private Electorate electorate(List<Answer> voters) {
         return new Electorate(membership.configurations(), voters, mayBeginByMajority);
     }
-
-    // ---- with a leader
 
     /// Whether a leader must step down for another history. Its followers come to the same result once they look.
     boolean mustLeaderStop() {
@@ -175,8 +173,6 @@ record Verdicts(
         }
         return waiting(answers.votersWith(self, peer -> !peer.isLooking() && !peer.isAlone()), own.answer(true), apart);
     }
-
-    // ---- what the operator is told
 
     /// Whether a connected member has another history.
     boolean isDisputed() {

@@ -1,13 +1,8 @@
 /// Which servers may vote, and which history counts. `docs/decisions/histories.md` has the rules.
 ///
-/// | class | job |
-/// | --- | --- |
-/// | `Standing` | receives and sends the reports, and calls the others |
-/// | `OwnHistory`, `Answers` | what this server has, and what the others have |
-/// | `Answer`, `Electorate`, `RollCall` | compare histories, and change nothing |
-/// | `Verdicts`, `VotingRight` | decide and keep this server's `VotingState` |
-/// | `Joining`, `MemberLists` | take a leader's history and member list |
-/// | `Marks`, `MarkAnnouncer`, `Rollbacks` | notice an older copy of a directory |
+/// `Standing` exchanges the reports. `OwnHistory` and `Answers` know what each server has, and `Answer`, `Electorate`
+/// and `RollCall` compare that. `Verdicts` decides the `VotingState`. `Joining` and `MemberLists` take a leader's
+/// history and member list. `Marks` and `Rollbacks` notice an older copy of a directory.
 ///
 /// Storage commands become durable in the order in which they are emitted. A learner relies on this sequence:
 ///

@@ -19,14 +19,7 @@ public final class ImpasseAdvice {
     public static Sentence of(Impasse impasse) {
         String servers = Amounts.list(impasse.servers());
         return switch (impasse.cause()) {
-            case ABSENT_VOTERS ->
-                impasse.last().equals(Zxid.ZERO)
-                        ? Sentence.of(
-                                "The ensemble waits for all its voters, because those that run have no data. That is normal at the first start. Start the missing voters (%s). Only if they will never run, %s",
-                                servers, command(impasse))
-                        : Sentence.of(
-                                "Start the missing voters (%s): they may have writes that the others lack. If they are lost for good, %s",
-                                servers, command(impasse));
+            case ABSENT_VOTERS -> absent(impasse, servers);
             case DIFFERENT_HISTORIES -> Sentence.of("%s %s", holdings(impasse), choices(impasse));
             case DAMAGED_FILES ->
                 Sentence.of(
@@ -49,6 +42,21 @@ public final class ImpasseAdvice {
         };
     }
 
+    private static Sentence absent(Impasse impasse, String servers) {
+        if (!impasse.sides().isEmpty()) {
+            return Sentence.of(
+                    "Start the missing voters (%s): the running ones have different histories. %s If they are lost for good, stop the server whose data you need, run quorate recover ZOO_CFG --keep-members there, and start it.",
+                    servers, holdings(impasse));
+        }
+        return impasse.last().equals(Zxid.ZERO)
+                ? Sentence.of(
+                        "The ensemble waits for all its voters, because those that run have no data. That is normal at the first start. Start the missing voters (%s). Only if they will never run, %s",
+                        servers, command(impasse))
+                : Sentence.of(
+                        "Start the missing voters (%s): they may have writes that the others lack. If they are lost for good, %s",
+                        servers, command(impasse));
+    }
+
     /// What each side holds. The impasse must have sides.
     public static Sentence holdings(Impasse impasse) {
         List<Sentence> all = new ArrayList<>();
@@ -57,9 +65,13 @@ public final class ImpasseAdvice {
             Sentence servers = side.servers().size() == 1
                     ? Sentence.of("server %s", side.servers().getFirst())
                     : Sentence.of("servers %s", Amounts.list(side.servers()));
+            // ZooKeeper shows only the zxid with which its leader was elected.
+            Sentence served = side.holding().znodes() == 0
+                    ? Sentence.of("no details were reported; see quorate status --all")
+                    : holding(side.holding());
             all.add(
                     serves
-                            ? Sentence.of("The served data, on %s: %s.", servers, holding(side.holding()))
+                            ? Sentence.of("The served data, on %s: %s.", servers, served)
                             : Sentence.of("The data that waits on %s: %s.", servers, holding(side.holding())));
         }
         return joined(all.stream());

@@ -45,6 +45,21 @@ final class ImpasseAdviceTest {
     }
 
     @Test
+    void withAbsentVotersNoHistoryIsPreferredForItsEpoch() {
+        List<Side> sides = List.of(new Side(ids(1), KNOWN), new Side(ids(2), new Holding(Zxid.of(1, 4), 0, 7)));
+        var impasse = new Impasse(Cause.ABSENT_VOTERS, ids(3), new ServerId(2), Zxid.of(1000, 4), sides);
+
+        assertThat(ImpasseAdvice.of(impasse).toString())
+                .contains("on server 1: 1,200 znodes", "on server 2: 7 znodes", "the server whose data you need")
+                .doesNotContain("stop server 2");
+    }
+
+    @Test
+    void aServingZooKeeperDoesNotLookEmpty() {
+        assertThat(besideLeader(Holding.upTo(Zxid.ZERO), 3).toString()).doesNotContain("0x0");
+    }
+
+    @Test
     void besideALeaderOnlyTheWaitingServersRejoin() {
         assertThat(besideLeader(KNOWN, 4, 5).toString())
                 .startsWith("The served data, on servers 1, 2:")

@@ -89,7 +89,7 @@ final class DataCentersTest extends OnTestbed {
             replaced.start();
             Eventually.holds(
                     "the replaced server logs that it waits",
-                    () -> replaced.logAfter(0).contains("may have lost data, and does not vote"));
+                    () -> replaced.logAfter(0).contains("does not vote yet"));
             assertThat(ensemble.running()).allMatch(member -> member.mode().isEmpty());
             leader.start();
             ensemble.awaitServing();

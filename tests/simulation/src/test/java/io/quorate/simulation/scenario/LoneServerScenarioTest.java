@@ -2,6 +2,9 @@ package io.quorate.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.model.Acl;
+import io.quorate.model.Identity;
+import io.quorate.protocol.client.Request;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Event;
 import io.quorate.simulation.operator.Members;
@@ -192,6 +195,25 @@ final class LoneServerScenarioTest {
         ensemble.assertServe(Set.of(1, 2), 2, 3);
         assertThat(ensemble.epoch(3)).isOne();
         assertThat(ensemble.site.adviceOf(1)).isEqualTo(new Advice.Rejoin(List.of(1)));
+    }
+
+    @Test
+    void theAclOfTheRootIsAWrite() {
+        ScriptedOperator ensemble = new ScriptedOperator(false);
+        List<Acl> locked = List.of(new Acl(Acl.READ_ONLY.getFirst().permissions(), new Identity("ip", "10.0.0.1")));
+        ensemble.site.configure(1, Members.STANDALONE);
+        ensemble.serve(1);
+        ensemble.site
+                .scenario()
+                .client(1)
+                .send(new Request.SetAcl("/", locked, -1))
+                .await();
+        ensemble.stop(1);
+        ensemble.site.configure(1, ScriptedOperator.THREE);
+
+        ensemble.serve(1, 2, 3);
+
+        assertThat(ensemble.site.scenario().tree(2).find("/").acl()).isEqualTo(locked);
     }
 
     /// A new connection first repeats the sender's last notification for this server, however old that is.

@@ -86,6 +86,22 @@ final class OnlyVoterScenarioTest {
     }
 
     @Test
+    void anAgreedOnlyVoterWaitsIfTheRemovedServersHaveElectedEachOther() {
+        ScriptedOperator ensemble = new ScriptedOperator(true).begun();
+        assertThat(ensemble.site.reconfigure(3, Members.STANDALONE.withVoter(3)))
+                .isTrue();
+        ensemble.stop(1, 2);
+        ensemble.write(3, 2);
+        ensemble.stop(3);
+        List.of(1, 2, 3).forEach(server -> ensemble.site.configure(server, ScriptedOperator.THREE));
+        ensemble.serve(1, 2);
+
+        ensemble.assertWait(3);
+
+        assertThat(ensemble.site.adviceOf(3)).isEqualTo(new Advice.Rejoin(List.of(3)));
+    }
+
+    @Test
     void anEditedListDoesNotReturnToItsServer() {
         ScriptedOperator ensemble = new ScriptedOperator(true).begun();
         ensemble.stop(1);

@@ -173,7 +173,7 @@ final class WholeLifeCase {
             case NO_HISTORY, SERVES_ALONE, WRONG_TREE -> false;
         };
         assertThat(isJustified).as("%s is justified", impasse).isTrue();
-        if (!impasse.sides().isEmpty()) {
+        if (impasse.awaitsRejoin()) {
             rejoin(impasse);
             return impasse;
         }

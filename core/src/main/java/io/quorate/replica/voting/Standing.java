@@ -303,10 +303,12 @@ public final class Standing {
     /// Whether a learner has chosen this leader without knowing that it has another history.
     public boolean rejects(PeerMessage.LearnerInfo info) {
         Answer learner = Answer.of(info.server(), info.report());
-        return learner != null
-                && rollbacks.isEnabled()
-                && learner.isForeignTo(own.answer())
-                && (learner.history().votes() || learner.staysApartFrom(own.answer()));
+        if (learner == null || !rollbacks.isEnabled() || !learner.isForeignTo(own.answer())) {
+            return false;
+        }
+        // Its notification will stop a leader without writes, even if its files are damaged.
+        boolean hasOnlyWrites = learner.isUsed() && !own.answer().isUsed() && isVoter(info.server());
+        return learner.history().votes() || hasOnlyWrites || learner.staysApartFrom(own.answer());
     }
 
     /// The same for ZooKeeper, whose FOLLOWERINFO does not show its history. It must not count for the first quorum.

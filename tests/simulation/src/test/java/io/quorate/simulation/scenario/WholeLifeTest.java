@@ -9,6 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The table of three directories in every {@link DirectoryState}, started in every order.
 final class WholeLifeTest {
@@ -23,6 +25,13 @@ final class WholeLifeTest {
     @Tag("long")
     void allCasesKeepTheRules() {
         run(IntStream.range(0, WholeLifeCase.COUNT).parallel());
+    }
+
+    /// In these, a damaged server reaches a leader without writes before its notifications do.
+    @ParameterizedTest
+    @ValueSource(ints = {32597, 41953})
+    void damagedFilesAreNotSetAsideForAnEmptyTree(int number) {
+        assertThat(outcomeOf(number)).isEqualTo("after DAMAGED_FILES");
     }
 
     private static void run(IntStream numbers) {

@@ -54,6 +54,7 @@ import io.quorate.runtime.peers.ElectionWatch;
 import io.quorate.runtime.peers.OracleFile;
 import io.quorate.runtime.peers.Peers;
 import io.quorate.runtime.rules.RuleStore;
+import io.quorate.runtime.survivor.EmptiedSurvivor;
 import io.quorate.runtime.survivor.FirstStart;
 import io.quorate.sasl.Login;
 import io.quorate.sasl.LoginFailure;
@@ -89,6 +90,7 @@ record ServerAssembly(
         Startup startup = new Startup(config);
         DataDirectory directory = startup.open();
         shutdown.add(directory::close);
+        EmptiedSurvivor.check(config, directory);
         FirstStart.check(config, directory);
         Measurements measurements = new Measurements();
         Recovered recovered = startup.recover(directory, measurements);

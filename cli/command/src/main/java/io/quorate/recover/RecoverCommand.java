@@ -87,19 +87,26 @@ public final class RecoverCommand extends Subcommand {
         }
         try {
             ConfiguredServer server = ConfiguredServer.read(file, null, null);
-            ServerConfig config = server.config();
-            if (config == null) {
-                throw new CommandException(server.configError().orElse(file + " cannot be read."));
-            }
+            ServerConfig config = configOf(server);
             if (!Files.isDirectory(config.directories().snapshots())) {
                 throw noData(config.directories().snapshots() + " does not exist");
             }
             try (Survivor survivor = open(config)) {
-                return recover(server, config, survivor);
+                return survivor.isRefused()
+                        ? recoverAgain(server, config, survivor)
+                        : recover(server, config, survivor);
             }
         } catch (IOException e) {
             return fail(1, "Cannot use the files of " + file + ": " + e);
         }
+    }
+
+    private ServerConfig configOf(ConfiguredServer server) {
+        ServerConfig config = server.config();
+        if (config == null) {
+            throw new CommandException(server.configError().orElse(file + " cannot be read."));
+        }
+        return config;
     }
 
     private static CommandException noData(String why) {
@@ -127,6 +134,23 @@ public final class RecoverCommand extends Subcommand {
                             ? "The server must be stopped, and its files writable."
                             : "Otherwise use another server, or a backup with 'quorate restore'."));
         }
+    }
+
+    /// The checks, the printed steps and the kept copy need the members from before the refused recovery. The server
+    /// starts with neither list.
+    private int recoverAgain(ConfiguredServer server, ServerConfig config, Survivor survivor)
+            throws IOException, InterruptedException {
+        FormerMembers former = FormerMembers.of(server, config, survivor.currentEpoch());
+        Optional<String> plan = former.plan();
+        if (plan.isPresent()) {
+            say("Before the recovery is repeated, " + plan.get());
+            if (!yes && !confirms()) {
+                return fail(1, "Nothing was done.");
+            }
+            former.putBack();
+        }
+        ConfiguredServer before = ConfiguredServer.read(file, null, null);
+        return recover(before, configOf(before), survivor);
     }
 
     private int recover(ConfiguredServer server, ServerConfig config, Survivor survivor)

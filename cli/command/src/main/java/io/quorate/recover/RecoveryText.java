@@ -37,6 +37,8 @@ record RecoveryText(ServerConfig config, Survivor survivor, Consumer<String> say
         }
         if (survivor.isInterrupted()) {
             say.accept("An earlier run of this command was interrupted.");
+        } else if (survivor.isRefused()) {
+            say.accept("It was recovered before, and has refused to start: other servers had served without it.");
         } else if (history.damage().isEmpty() && !survivor.mayVote()) {
             say.accept("It was rejoining, so its history may be incomplete.");
         }
@@ -67,7 +69,10 @@ record RecoveryText(ServerConfig config, Survivor survivor, Consumer<String> say
         }
         if (!config.membership().standalone()) {
             say.accept("Do this on one server only, and only if the servers that cannot be reached are down.");
-            say.accept("Once this server has served, the recovery is final: returning servers take its data.");
+            say.accept(
+                    config.membership().ensemble().isObserver(own.server())
+                            ? "Returning voters ignore the recovery of an observer, and keep their own data."
+                            : "Once this server has served, the recovery is final: servers that return while it serves take its data.");
         }
     }
 
@@ -88,20 +93,13 @@ record RecoveryText(ServerConfig config, Survivor survivor, Consumer<String> say
             return;
         }
         boolean wasVoter = !membership.ensemble().isObserver(membership.self());
-        if (wasVoter) {
-            say.accept(
-                    "It does not start if the other servers serve by then. To undo the recovery before it has served:");
-            say.accept("  " + FirstStart.undoCommand(config));
-        }
+        say.accept("It does not start if the other servers serve by then. To undo the recovery before it has served:");
+        say.accept("  " + FirstStart.undoCommand(config));
         if (!change.shrinks()) {
             say.accept("It serves when a quorum of the voters runs. After it, start " + Sentences.servers(formerVoters)
                     + ", or replacements with the same zoo.cfg and myid. They get this server's data.");
             say.accept("Start servers with their old data one by one: a quorum of them would serve that data.");
             return;
-        }
-        if (!wasVoter) {
-            say.accept("To give up the recovery instead, put back the former members before that start:");
-            say.accept("  " + commandToPutBack(change));
         }
         say.accept("The recovered server serves alone, and has the only copy of new writes. To grow back:");
         if (!wasVoter) {
@@ -111,6 +109,13 @@ record RecoveryText(ServerConfig config, Survivor survivor, Consumer<String> say
         say.accept("  1. Start " + Sentences.servers(formerVoters)
                 + ", or replacements with the former zoo.cfg and myid. "
                 + (change.isReconfigurable() ? "They join without a vote." : "They wait for step 2."));
+        if (!change.isReconfigurable()) {
+            say.accept(
+                    "     This server overrules the lost servers only while it serves. If they form a quorum during the");
+            say.accept(
+                    "     restart in step 2, they serve their old data, and this server waits. So before step 2, let each");
+            say.accept("     lost server that may return reach this server, or move its version-2 aside.");
+        }
         say.accept(
                 change.isReconfigurable()
                         ? "  2. Give them their votes back, in 'quorate shell':"

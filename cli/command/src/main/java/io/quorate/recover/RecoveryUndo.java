@@ -3,6 +3,7 @@ package io.quorate.recover;
 import io.quorate.command.CommandException;
 import io.quorate.installation.ConfiguredServer;
 import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.survivor.UnusedRecovery;
 import io.quorate.storage.StorageFailure;
@@ -48,8 +49,9 @@ public final class RecoveryUndo {
 
     public List<String> plan() {
         List<String> lines = new ArrayList<>();
+        Zxid last = recovery.lineage().ancestry().partedAt();
         lines.add("Server " + config.membership().self() + " is stopped. It was recovered at epoch " + recovery.epoch()
-                + " with the writes up to zxid " + recovery.lineage().ancestry().partedAt()
+                + (last.equals(Zxid.ZERO) ? "" : " with the writes up to zxid " + last)
                 + ", and has not served since.");
         lines.add("What will be done:");
         members.plan().ifPresent(line -> lines.add("  " + line));

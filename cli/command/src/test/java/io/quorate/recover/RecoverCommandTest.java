@@ -196,6 +196,105 @@ final class RecoverCommandTest {
         assertThat(servers.log(SURVIVOR).resolve("version-2")).isDirectoryContaining("glob:**/replaced-*-log.*");
     }
 
+    private String refusedStart() {
+        return String.valueOf(assertThatExceptionOfType(StartFailedException.class)
+                .isThrownBy(() -> servers.launch(SURVIVOR))
+                .actual()
+                .getMessage());
+    }
+
+    private void startLostServers() throws Exception {
+        servers.launch(1);
+        servers.launch(2);
+        servers.awaitInSync();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRefusedStartHoldsUntilTheRecoveryIsRepeated(boolean keepsMembers) throws Exception {
+        servers = new ThreeServers(directory, "").start();
+        Path config = servers.config(SURVIVOR);
+        String former = Files.readString(config);
+        writeWithAndWithoutSurvivor();
+        servers.stop();
+        Object[] options = keepsMembers ? new Object[] {"--keep-members"} : new Object[0];
+        String _ = recover(options).succeeded();
+        startLostServers();
+        String _ = refusedStart();
+        servers.stop();
+
+        assertThat(refusedStart()).contains("quorate rejoin 3", "stop those servers, and run `quorate recover");
+
+        String steps = recover(options).succeeded();
+        if (!keepsMembers) {
+            assertThat(Path.of(steps.replaceFirst("(?s).* cp (\\S+) .*", "$1"))).hasContent(former);
+            return;
+        }
+        servers.launch(SURVIVOR);
+        servers.launch(1);
+        assertThat(children(1)).containsExactlyInAnyOrder("zookeeper", "kept");
+    }
+
+    @Test
+    void aLostServerWithALaterEpochPreventsTheFirstStartWithoutALeader() throws Exception {
+        servers = new ThreeServers(directory, "").start();
+        writeWithAndWithoutSurvivor();
+        servers.stop();
+        String _ = recover().succeeded();
+        startLostServers();
+        servers.stop();
+        servers.launch(1);
+
+        assertThat(refusedStart()).contains("the servers [1]", "undo the recovery");
+    }
+
+    @Test
+    void aRecoveredObserverDoesNotStartBesideServingVoters() throws Exception {
+        servers = new ThreeServers(directory, "");
+        for (int id : ThreeServers.IDS) {
+            Path config = servers.config(id);
+            Files.writeString(config, Files.readString(config).replaceFirst("server\\.3=.*", "$0:observer"));
+        }
+        servers.start();
+        assertThat(children(SURVIVOR)).contains("zookeeper");
+        servers.stop();
+        String steps = recover().succeeded();
+        servers.launch(1);
+        servers.launch(2);
+        ZooKeeper client = servers.connect(1);
+        create(client, "/later", PERSISTENT);
+        client.close();
+
+        assertThat(refusedStart()).contains("the servers [1, 2]", "quorate rejoin 3");
+        assertThat(steps).contains("quorate rejoin 3").doesNotContain("is final");
+
+        assertThat(CommandRun.of(new RejoinCommand(), SURVIVOR, "--config", servers.config(SURVIVOR), "--yes")
+                        .succeeded())
+                .contains("The recovery is undone");
+        servers.start();
+        assertThat(children(SURVIVOR)).contains("later");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anEmptiedServerDoesNotStartWithTheMembersOfItsRecovery(boolean reconfigurable) throws Exception {
+        servers = new ThreeServers(directory, "reconfigEnabled=" + reconfigurable + "\n").start();
+        writeWithAndWithoutSurvivor();
+        servers.stop();
+        String steps = recover().succeeded();
+        for (Path files : List.of(servers.data(SURVIVOR), servers.log(SURVIVOR))) {
+            Files.move(files.resolve("version-2"), files.resolve("version-2.old"));
+        }
+        Path copy = Path.of(servers.config(SURVIVOR) + ".before-recovery-100300");
+
+        assertThat(refusedStart()).contains("mv " + copy);
+        assertThat(steps.contains("only while it serves")).isEqualTo(!reconfigurable);
+
+        Files.move(copy, servers.config(SURVIVOR), StandardCopyOption.REPLACE_EXISTING);
+        servers.start();
+        assertThat(children(SURVIVOR)).contains("kept", "lost");
+    }
+
     @Test
     void replacementsWithoutWritesDoNotPreventTheFirstStart() throws Exception {
         servers = new ThreeServers(directory, "").start();

@@ -3,6 +3,7 @@ package io.quorate.runtime.survivor;
 import io.quorate.model.ServerId;
 import io.quorate.model.ShellWord;
 import io.quorate.protocol.peer.ElectionNotification;
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.voting.Answer;
 import io.quorate.runtime.configuration.ServerConfig;
@@ -11,11 +12,14 @@ import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.runtime.peers.MemberQuery;
 import io.quorate.runtime.peers.PeerSecurityFactory;
 import io.quorate.sasl.LoginFailure;
+import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
+import io.quorate.storage.directory.RecoveryNote;
 import io.quorate.storage.directory.RejoinMarker;
 import io.quorate.transport.PeerSecurity;
 import io.quorate.transport.election.ElectionPort;
 import io.quorate.transport.tls.UnusableKeysException;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +31,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /// Repeats the survey of `quorate recover` before a recovered server first leads. The lost servers may have returned
-/// since, and the recovery would overrule them, with all their new writes.
+/// since, and the recovery would overrule them, with all their new writes. A refusal is durable: at a later start, such
+/// as after a reboot of all machines, they may not reply.
 public final class FirstStart {
     private FirstStart() {}
 
@@ -42,14 +47,18 @@ public final class FirstStart {
         if (recovery == null) {
             return;
         }
+        if (recovery.isRefused()) {
+            throw refusal(config, recovery, "an earlier start has found that other servers have served without it");
+        }
         try {
             List<ServerId> serving = serving(config, recovery);
             if (!serving.isEmpty()) {
-                // With this exit code, systemd does not try again until a moment in which they are down.
-                throw new ComponentStartException(
-                        FailureKind.INVALID_CONFIGURATION,
-                        new IllegalStateException(refusal(config, recovery, serving)));
+                RecoveryNote.REFUSED.write(directory, recovery.epoch());
+                throw refusal(config, recovery, "the servers " + serving + " serve without it, or have done so");
             }
+        } catch (IOException e) {
+            throw new StorageFailure(
+                    StorageFailure.Kind.DIRECTORY, "cannot write to " + directory.snapshotDirectory(), e);
         } catch (UnusableKeysException | LoginFailure e) {
             throw new ComponentStartException(FailureKind.INVALID_CONFIGURATION, e);
         } catch (ExecutionException e) {
@@ -92,25 +101,41 @@ public final class FirstStart {
     /// Empty replacements that have elected each other yield to this server, unless a client has written to them.
     private static boolean servesOtherWrites(ServerId server, ElectionNotification reply, UnusedRecovery recovery) {
         Answer answer = Answer.of(server, reply);
-        return reply.state() != ServerState.LOOKING
-                && (answer == null
-                        || answer.isZooKeeper()
-                        || (answer.isUsed()
-                                && answer.lineage().id() != recovery.lineage().id()));
+        if (reply.state() == ServerState.LOOKING) {
+            return answer != null && hasLaterEpoch(answer, recovery.lineage());
+        }
+        return answer == null
+                || answer.isZooKeeper()
+                || (answer.isUsed()
+                        && answer.lineage().id() != recovery.lineage().id());
     }
 
-    private static String refusal(ServerConfig config, UnusedRecovery recovery, List<ServerId> serving) {
-        return "This server does not start: it was recovered at epoch " + recovery.epoch() + ", but the servers "
-                + serving + " serve without it, and the recovery would replace their data. To keep their data, undo"
-                + " the recovery: run `" + undoCommand(config) + "`, and start this server again. To keep the"
-                + " recovered data instead, stop those servers, and start this one first.";
+    /// Such a server has had a leader that `quorate recover` did not know of.
+    private static boolean hasLaterEpoch(Answer answer, Lineage recovered) {
+        long epoch = answer.history().epoch();
+        return answer.hasHistory()
+                && recovered.replaces(answer.lineage(), epoch)
+                && epoch > recovered.ancestry().seenEpoch();
+    }
+
+    /// With this exit code, systemd does not try again.
+    private static ComponentStartException refusal(ServerConfig config, UnusedRecovery recovery, String finding) {
+        String message =
+                "This server does not start: it was recovered at epoch " + recovery.epoch() + ", but " + finding
+                        + ". To keep their data, undo the recovery: run `" + undoCommand(config)
+                        + "`, and start this server again. To keep the recovered data instead, stop those servers, and run"
+                        + " `quorate recover " + configFile(config) + "` again.";
+        return new ComponentStartException(FailureKind.INVALID_CONFIGURATION, new IllegalStateException(message));
     }
 
     /// The command that gives up the recovery on this stopped server.
     public static String undoCommand(ServerConfig config) {
-        String file = config.file() == null
+        return "quorate rejoin " + config.membership().self() + " --config " + configFile(config);
+    }
+
+    private static String configFile(ServerConfig config) {
+        return config.file() == null
                 ? "ZOO_CFG"
                 : ShellWord.quoted(config.file().toAbsolutePath());
-        return "quorate rejoin " + config.membership().self() + " --config " + file;
     }
 }

@@ -20,6 +20,7 @@ import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.directory.EpochFiles;
 import io.quorate.storage.directory.NumberFile;
 import io.quorate.storage.directory.RecoveryMarker;
+import io.quorate.storage.directory.RecoveryNote;
 import io.quorate.storage.directory.RejoinMarker;
 import io.quorate.storage.directory.SnapshotInstallation;
 import io.quorate.storage.directory.StorageSettings;
@@ -64,6 +65,7 @@ public final class Survivor implements AutoCloseable {
     private final Lineage lineage;
     private final boolean isRejoining;
     private final boolean isInterrupted;
+    private final boolean isRefused;
 
     private Survivor(DataDirectory directory, ReadableHistory history) throws IOException {
         disk = directory.disk();
@@ -82,6 +84,8 @@ public final class Survivor implements AutoCloseable {
         lineage = ForkFile.rosterOf(directory, currentEpoch).lineage();
         isRejoining = directory.rejoinMarker() != RejoinMarker.NONE;
         isInterrupted = marker.exists();
+        isRefused =
+                UnusedRecovery.in(directory).filter(UnusedRecovery::isRefused).isPresent();
         long highest = Math.max(Math.max(currentEpoch, interruptedEpoch), lineage.recoveredEpoch());
         highest = Math.max(highest, inspection.acceptedEpoch(snapshots).number().orElse(0));
         for (LogFile log : LogFile.in(disk, directory.logDirectory())) {
@@ -140,12 +144,17 @@ public final class Survivor implements AutoCloseable {
 
     /// Whether the server would vote with this history if it were started.
     public boolean mayVote() {
-        return !isRejoining && !isInterrupted && history.damage().isEmpty();
+        return !isRejoining && !isInterrupted && !isRefused && history.damage().isEmpty();
     }
 
     /// Whether an earlier recovery has left its {@link RecoveryMarker}.
     public boolean isInterrupted() {
         return isInterrupted;
+    }
+
+    /// Whether the server has refused its first start after the recovery at {@link #currentEpoch}.
+    public boolean isRefused() {
+        return isRefused;
     }
 
     /// The epoch for {@link #recover}.
@@ -176,6 +185,12 @@ public final class Survivor implements AutoCloseable {
         try {
             marker.write(epoch);
             new RosterFile(directory.rosterFile()).write(Roster.of(lineageAt(epoch, ensemble, wallMillis)));
+            for (RecoveryNote note : RecoveryNote.values()) {
+                note.remove(directory);
+            }
+            if (ensemble.members().isObserver(ensemble.self())) {
+                RecoveryNote.OF_OBSERVER.write(directory, epoch);
+            }
             directory.forkFile().delete();
             directory.progress().delete();
             replaceEpoch(EpochFiles.ACCEPTED, epoch);

@@ -19,6 +19,7 @@ import io.quorate.storage.directory.NumberFile;
 import io.quorate.storage.directory.PeerTxnLimitsFile;
 import io.quorate.storage.directory.ProgressFile;
 import io.quorate.storage.directory.RecoveryMarker;
+import io.quorate.storage.directory.RecoveryNote;
 import io.quorate.storage.directory.RejoinFiles;
 import io.quorate.storage.directory.SetAside;
 import io.quorate.storage.directory.SnapshotInstallation;
@@ -227,6 +228,8 @@ public record Inspection(Disk disk, int maxRecordBytes) {
                                 HistoryEnd.NAME,
                                 LogLocation.NAME,
                                 RecoveryMarker.NAME,
+                                RecoveryNote.OF_OBSERVER.fileName(),
+                                RecoveryNote.REFUSED.fileName(),
                                 DataDirectory.FORK,
                                 DataDirectory.LOCK,
                                 DataDirectory.LOCK + ForeignFiles.SECOND_LOCK_SUFFIX)

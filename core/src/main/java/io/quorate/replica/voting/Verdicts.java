@@ -96,7 +96,9 @@ record Verdicts(
         if (!self.isForeignTo(served)) {
             return null;
         }
-        if (!self.staysApartFrom(served)) {
+        boolean losesNothing =
+                served.lineage().continues(self.lineage(), self.history().last());
+        if (!self.staysApartFrom(served) || (membership.isObserver() && losesNothing)) {
             right.giveUp(self, served, "Server %s serves another history".formatted(served.server()));
             return null;
         }
@@ -176,8 +178,7 @@ record Verdicts(
 
     /// Whether a connected member has another history.
     boolean isDisputed() {
-        Answer self = own.answer();
-        return !answers.members(peer -> peer.answer().isForeignTo(self)).isEmpty();
+        return answers.members(_ -> true).stream().anyMatch(own.answer()::isForeignTo);
     }
 
     private static Impasse waiting(List<Answer> side, Answer served, List<Answer> apart) {

@@ -239,6 +239,15 @@ final class CopiedDirectoryScenarioTest {
     }
 
     @Test
+    void anObserverFollowsTheVoterThatAnEditHasLeft() {
+        ScriptedOperator ensemble = new ScriptedOperator(false, new Members(List.of(1, 3), List.of(2))).begun();
+        ensemble.stop(1, 2, 3);
+        List.of(1, 2).forEach(server -> ensemble.site.configure(server, OBSERVED));
+
+        ensemble.assertServe(Set.of(1), 1, 2);
+    }
+
+    @Test
     void theObserverKeepsWhatItsOnlyVoterHasLost() {
         ScriptedOperator ensemble = observedOnlyVoter();
         ensemble.empty(1);

@@ -48,6 +48,7 @@ import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Simulated machines with the shipped settings. `restore` and `recover` write their files with the commands' code.
@@ -112,6 +113,12 @@ final class SimulatedSite implements Site {
 
     private void checkMayGiveUp(int server) {
         Set<Integer> writes = writesIn(scenario.tree(server));
+        if (scenario.status(server).config().isObserver(new ServerId(server))) {
+            // An observer follows the voter that is left after an edit, if that has all its writes.
+            IntStream.of(scenario.allServers())
+                    .filter(other -> other != server && serves(other))
+                    .forEach(other -> writes.removeAll(writesIn(scenario.tree(other))));
+        }
         if (!writes.isEmpty() && recoveredEpoch == 0 && !toldToRejoin.contains(server)) {
             throw Guarantee.I_KEPT.violation("server %s gives up the writes %s without a command", server, writes);
         }

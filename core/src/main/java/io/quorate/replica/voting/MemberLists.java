@@ -48,7 +48,7 @@ public final class MemberLists {
         if (theirs != null && theirs.isQuorum(List.of(self.server()))) {
             return false; // it would serve an empty tree
         }
-        if (notification.state() != ServerState.LOOKING && isLeftOver(from, notification)) {
+        if (notification.state() != ServerState.LOOKING && isLeftOver(from, notification, self)) {
             forgetVersionAbove(notification.config());
         }
         return membership.adoptNewerConfig(from, notification);
@@ -56,20 +56,21 @@ public final class MemberLists {
 
     /// Whether this server's list is from data that is gone, and may keep it from following that leader. A list with
     /// the start of an epoch as its version is from a file or a recovery, and not from a reconfiguration.
-    private boolean isLeftOver(ServerId from, ElectionNotification notification) {
-        ServerId leader = notification.vote().leader();
-        boolean speaksForQuorum = leader.equals(from) && answers.isQuorum(answers.sideOf(leader));
+    private boolean isLeftOver(ServerId from, ElectionNotification notification, Answer self) {
+        boolean speaksForQuorum = notification.state() == ServerState.LEADING && answers.isQuorum(answers.sideOf(from));
         Zxid version = new Zxid(membership.config().version());
-        if (!own.answer().hasHistory()) {
+        if (!self.hasHistory()) {
             return version.isEpochStart() || speaksForQuorum;
         }
         EnsembleConfig theirs = membership.tryParse(notification.config());
         boolean changesNothing =
                 theirs != null && theirs.withVersion(version.value()).equals(membership.config());
-        boolean isAhead = version.epoch() > notification.vote().peerEpoch();
-        return (version.value() == firstVersion || changesNothing)
-                && (version.isEpochStart() || isAhead)
-                && speaksForQuorum;
+        // Notifications may be outdated, so a list stays if this server's own data has reached its epoch.
+        long leadersEpoch = notification.vote().peerEpoch();
+        boolean isOrphan = version.value() == firstVersion
+                && version.epoch() > Math.max(leadersEpoch, self.history().epoch());
+        boolean isSkipped = version.isEpochStart() && (changesNothing || version.epoch() < leadersEpoch);
+        return speaksForQuorum && (isOrphan || isSkipped);
     }
 
     /// A leader rejects a learner with a higher version than its own.

@@ -231,8 +231,6 @@ public final class Standing {
         }
     }
 
-    // ---- the verdict
-
     /// Call after each step.
     public boolean review() {
         VotingState before = state();
@@ -374,8 +372,6 @@ public final class Standing {
         }
         announced = report;
     }
-
-    // ---- this server's report
 
     public PeerReport report() {
         return report;

@@ -240,7 +240,9 @@ final class CopiedDirectoryScenarioTest {
 
     @Test
     void anObserverFollowsTheVoterThatAnEditHasLeft() {
-        ScriptedOperator ensemble = new ScriptedOperator(false, new Members(List.of(1, 3), List.of(2))).begun();
+        ScriptedOperator ensemble = new ScriptedOperator(false, new Members(List.of(1, 3), List.of(2)));
+        ensemble.serve(1, 2, 3);
+        ensemble.write(3, 1);
         ensemble.stop(1, 2, 3);
         List.of(1, 2).forEach(server -> ensemble.site.configure(server, OBSERVED));
 

@@ -130,7 +130,9 @@ final class UpgradedHistoriesTest extends OnTestbed {
         first.start();
         writeAndAssertAll();
         start(upgradesOthers, others);
-        others.forEach(member -> awaitWaiting(member, "a history that the ensemble has abandoned"));
+        String reason =
+                upgradesOthers ? "Server 1 serves as the only voter" : "a history that the ensemble has abandoned";
+        others.forEach(member -> awaitWaiting(member, reason));
         first.stop();
         first.setDirectories(first.dataDirectory(), first.dataDirectory());
         first.start();
@@ -187,6 +189,10 @@ final class UpgradedHistoriesTest extends OnTestbed {
                 ensemble.killAll();
                 others.forEach(member -> Testbed.remove(member.versionTwo()));
                 runEarlier("recover", first.config(), "--keep-members", "--yes");
+                // The two empty servers must not be first.
+                start(false, List.of(first, others.getFirst()));
+                ensemble.awaitServing();
+                ensemble.stop();
             }
             case ZOOKEEPER -> {
                 install(3, Set.of());

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -213,7 +214,9 @@ final class LoneServerScenarioTest {
 
         ensemble.serve(1, 2, 3);
 
-        assertThat(ensemble.site.scenario().tree(2).find("/").acl()).isEqualTo(locked);
+        assertThat(Objects.requireNonNull(ensemble.site.scenario().tree(2).find("/"))
+                        .acl())
+                .isEqualTo(locked);
     }
 
     /// A new connection first repeats the sender's last notification for this server, however old that is.

@@ -260,7 +260,8 @@ public final class Standing {
             if (own.lineage().id() == 0) {
                 own.name(answers.sideOf(election.vote().leader()), isLeading);
             }
-            impasse = verdicts.whileServing();
+            // An observer would not learn that a wait has ended.
+            impasse = isVoter(self) ? verdicts.whileServing() : null;
         }
         if (impasse == null && hasWrongTree && isLooking) {
             impasse = new Impasse(Impasse.Cause.WRONG_TREE, List.of(self), self, history.lastLogged());

@@ -325,14 +325,14 @@ public final class CheckedWorld {
         long timeoutMillis = RECOVERY_TIMEOUT_MILLIS
                 + transfersMillis
                 + (long) RECOVERY_INIT_LIMITS * setting.initLimitTicks() * setting.tickMillis();
-        if (!convergesWithin(timeoutMillis, clients, this::endWaits)) {
+        if (!convergesWithin(timeoutMillis, clients, () -> endWaits(clients))) {
             throw Guarantee.I_LIVENESS.violation(
                     "%d ms after the last fault, the servers are not in sync or clients still wait: %s, %s",
                     timeoutMillis, world.machines().stream().map(this::describe).toList(), clients);
         }
     }
 
-    private void endWaits() {
+    private void endWaits(Clients clients) {
         if (rejoins == null) {
             return;
         }
@@ -341,6 +341,10 @@ public final class CheckedWorld {
             new MajorityRecovery(world).abandon();
         }
         rejoins.run();
+        if (world.recoveredEpoch() == 0 && hasConverged()) {
+            ServerId member = world.operatorView().newest().voterIds().getFirst();
+            clients.restartThoseAfter(world.machine(member).status().zxid());
+        }
     }
 
     private boolean convergesWithin(long millis, Clients clients, Runnable operator) {

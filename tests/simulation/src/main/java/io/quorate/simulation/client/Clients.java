@@ -2,6 +2,7 @@ package io.quorate.simulation.client;
 
 import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
+import io.quorate.model.Zxid;
 import io.quorate.protocol.client.Request;
 import io.quorate.simulation.world.RandomStreams;
 import java.util.ArrayList;
@@ -43,6 +44,11 @@ public final class Clients {
     /// Makes all clients reconnect quickly from now on.
     public void reconnectQuickly() {
         clients.forEach(SimulatedClient::reconnectQuickly);
+    }
+
+    /// Restarts the clients that have used a history which the operator has given up for one that ends at `last`.
+    public void restartThoseAfter(Zxid last) {
+        clients.forEach(client -> client.restartIfAfter(last));
     }
 
     /// Makes every client sync and read, which exposes any missing watch events.

@@ -167,6 +167,13 @@ final class SimulatedClient implements RecordedConnection.Listener {
         }
     }
 
+    /// No server accepts a client that has seen a later zxid than the ensemble's.
+    void restartIfAfter(Zxid last) {
+        if (seen.isAfter(last)) {
+            forgetSession();
+        }
+    }
+
     /// Resets all state, like an application that creates a new client.
     private void forgetSession() {
         if (previous != null) {

@@ -239,6 +239,20 @@ final class CopiedDirectoryScenarioTest {
     }
 
     @Test
+    void anObserverNamesNoCommandAfterTheWaitHasEnded() {
+        ScriptedOperator ensemble = new ScriptedOperator(false, ScriptedOperator.THREE.withObserver(4)).begun();
+        ensemble.runAlone(1, 2);
+        ensemble.stop(4);
+        ensemble.assertWait(1);
+        ensemble.serve(4);
+
+        ensemble.rejoin(1);
+
+        ensemble.assertServe(Set.of(1), 1, 4);
+        assertThat(List.of(1, 2, 3, 4)).map(ensemble.site::adviceOf).containsOnlyNulls();
+    }
+
+    @Test
     void anObserverFollowsTheVoterThatAnEditHasLeft() {
         ScriptedOperator ensemble = new ScriptedOperator(false, new Members(List.of(1, 3), List.of(2)));
         ensemble.serve(1, 2, 3);

@@ -201,7 +201,7 @@ record TaggedFields(
         long id = valueOr(report.historyId(), summary, JuteReader::readLong);
         HistorySummary history =
                 summary == null ? null : HistorySummary.read(summary, isOutdated, report.recoveredEpoch(), fork.open());
-        // Release 0.6.0 also reports a recovery of which it has only heard.
+        // Release 0.6.0 also reports a recovery whose history it does not have.
         long recoveredEpoch =
                 history != null && history.epoch() < report.recoveredEpoch() ? 0 : report.recoveredEpoch();
         Lineage lineage = values.containsKey(FORK) ? fork.lineage(id, recoveredEpoch) : null;

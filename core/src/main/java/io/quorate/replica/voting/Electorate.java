@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Who may elect whom among the voters that are present, without a roll call. Each server evaluates the same rules.
+/// Which candidates the present voters may elect without a roll call. Each server evaluates the same rules.
 ///
 /// @param mayBeginByMajority whether a majority of empty servers may begin a history
 record Electorate(Configurations configurations, List<Answer> voters, boolean mayBeginByMajority) {

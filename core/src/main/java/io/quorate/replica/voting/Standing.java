@@ -387,7 +387,7 @@ public final class Standing {
     private void updateReport() {
         Lineage lineage = own.lineage();
         boolean votes = state() instanceof Voting;
-        // Each server that hears of a recovery obeys it, so a recovery is reported only once it has served.
+        // A reported recovery stops the servers that it replaces, so it is reported only once it has served.
         long recoveredEpoch = votes && (isServing || !lineage.isNew()) ? lineage.recoveredEpoch() : 0;
         List<ServerId> enrolled =
                 votes && own.hasTxns() && !lineage.isNew() ? membership.config().voterIds() : List.of();

@@ -35,7 +35,7 @@ public final class ForkFile {
         if (content.hasOrigin() || roster.equals(Roster.EMPTY)) {
             return roster;
         }
-        // A server that has only heard of a recovery has no part in it.
+        // Release 0.6.0 also saves a recovery whose history this directory does not have.
         long recoveredEpoch = before.recoveredEpoch();
         return roster.withLineage(current.lineage(before.id(), currentEpoch < recoveredEpoch ? 0 : recoveredEpoch));
     }

@@ -9,18 +9,16 @@ import io.quorate.probe.ServerEntry;
 import io.quorate.runtime.configuration.ConfigReader;
 import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.configuration.ServerConfig;
+import io.quorate.runtime.survivor.FormerMembersFile;
 import io.quorate.runtime.survivor.RecoveredMembers;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The member list with which a restored server will start. It comes from the server's files, not from the backup.
 final class ConfiguredMembers {
-    private static final String COPY = ".before-recovery-";
-
     private ConfiguredMembers() {}
 
     /// Empty for a standalone server, and for a file with which no server would start.
@@ -46,24 +44,15 @@ final class ConfiguredMembers {
         // One voter with observers can also be the operator's choice, so only the recovery's copy tells.
         boolean hasOnlyVoter =
                 members.members().size() > 1 && members.voterIds().size() == 1;
-        Path copy = hasOnlyVoter ? latestCopyOf(list) : null;
+        Path copy =
+                hasOnlyVoter ? FormerMembersFile.latestOf(Chapter.DISK, list).orElse(null) : null;
         if (copy != null) {
             throw new CommandException(refusal + "Put the former members back, and restore again:\n  mv " + quoted(copy)
-                    + " " + quoted(list) + "\nIf you want to keep the only voter, delete " + list + COPY
+                    + " " + quoted(list) + "\nIf you want to keep the only voter, delete "
+                    + FormerMembersFile.prefixOf(list)
                     + "* instead.");
         }
         return Optional.of(config);
-    }
-
-    /// The name ends in the recovery's epoch.
-    private static @Nullable Path latestCopyOf(Path list) throws IOException {
-        String prefix = list.getFileName() + COPY;
-        return Chapter.DISK.list(list.resolveSibling(".")).stream()
-                .filter(name -> name.startsWith(prefix)
-                        && name.substring(prefix.length()).matches("\\d+"))
-                .max(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
-                .map(list::resolveSibling)
-                .orElse(null);
     }
 
     /// A new disk has no `myid`. Any id with which the file is valid gives the same members.

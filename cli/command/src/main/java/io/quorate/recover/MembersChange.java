@@ -6,6 +6,7 @@ import io.quorate.runtime.configuration.ConfigText;
 import io.quorate.runtime.configuration.InvalidConfigException;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.MembershipFiles;
+import io.quorate.runtime.survivor.FormerMembersFile;
 import io.quorate.runtime.survivor.RecoveredMembers;
 import io.quorate.storage.RealDisk;
 import io.quorate.zab.quorum.Configurations;
@@ -75,7 +76,7 @@ record MembersChange(
     }
 
     static Path copyOf(Path file, long epoch) {
-        return Path.of(file + ".before-recovery-" + epoch);
+        return FormerMembersFile.of(file, epoch);
     }
 
     /// Durable, and harmless if it is repeated.

@@ -6,7 +6,6 @@ import io.quorate.model.Zxid;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.lifecycle.ComponentStartException;
 import io.quorate.runtime.lifecycle.FailureKind;
-import io.quorate.storage.Disk;
 import io.quorate.storage.StorageFailure;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.storage.log.LogFile;
@@ -15,15 +14,12 @@ import io.quorate.zab.quorum.EnsembleConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /// Refuses the start of a server that has lost its data, but still has the only vote that a recovery gave it. It would
 /// serve an empty tree, perhaps beside the leader of the other servers.
 public final class EmptiedSurvivor {
-    private static final String COPY = ".before-recovery-";
-
     private EmptiedSurvivor() {}
 
     /// `directory` need not be loaded.
@@ -43,10 +39,11 @@ public final class EmptiedSurvivor {
             Path rewritten = membership.rewritten();
             Path list = rewritten != null && Files.exists(rewritten) ? rewritten.toAbsolutePath() : own.toRealPath();
             // One voter with observers can also be the operator's choice, so only the recovery's copy tells.
-            Optional<Path> copy = latestCopyOf(directory.disk(), list);
+            Optional<Path> copy = FormerMembersFile.latestOf(directory.disk(), list);
             if (copy.isPresent()) {
                 throw refusal("Put the former members back, and start it again: `mv " + quoted(copy.get()) + " "
-                        + quoted(list) + "`. To begin without znodes as the only voter, delete " + list + COPY
+                        + quoted(list) + "`. To begin without znodes as the only voter, delete "
+                        + FormerMembersFile.prefixOf(list)
                         + "* instead.");
             }
             if (!RecoveredMembers.beforeRecovery(members).equals(members)) {
@@ -63,16 +60,6 @@ public final class EmptiedSurvivor {
         return LogFile.in(directory.disk(), directory.logDirectory()).isEmpty()
                 && SnapshotFile.in(directory.disk(), directory.snapshotDirectory()).stream()
                         .allMatch(snapshot -> snapshot.zxid().equals(Zxid.ZERO));
-    }
-
-    /// The name ends in the recovery's epoch.
-    private static Optional<Path> latestCopyOf(Disk disk, Path list) throws IOException {
-        String prefix = list.getFileName() + COPY;
-        return disk.list(list.resolveSibling(".")).stream()
-                .filter(name -> name.startsWith(prefix)
-                        && name.substring(prefix.length()).matches("\\d+"))
-                .max(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
-                .map(list::resolveSibling);
     }
 
     private static ComponentStartException refusal(String advice) {

@@ -68,6 +68,36 @@ public record Lineage(long id, Origin origin, long aloneEpoch, boolean hasHadZoo
         return new Lineage(idFrom(seed), origin, epoch, false, Ancestry.NONE);
     }
 
+    /// The restored state of a backup. Its first leader draws another id, or two restores of one backup were clones.
+    public static Lineage restored(Zxid last, long treeDigest) {
+        long id = idFrom(seedOf(last, treeDigest));
+        return new Lineage(id, Origin.RESTORE, last.epoch(), false, new Ancestry(List.of(id), last, 0, 0));
+    }
+
+    /// Whether no leader has drawn an id since the restore.
+    public boolean hasIdOfBackup() {
+        return origin == Origin.RESTORE && ancestry.formerIds.contains(id);
+    }
+
+    /// Whether both histories have begun with the same txns, and neither can go on without a second voter.
+    public boolean beganLike(Lineage other) {
+        return ancestry.equals(other.ancestry)
+                && ancestry.partedAt.isAfter(Zxid.ZERO)
+                && origin != Origin.ONLY_VOTER
+                && other.origin != Origin.ONLY_VOTER;
+    }
+
+    /// Whether other servers may have gone on with this history.
+    public boolean isOfEnsemble() {
+        return (id != 0 && !ancestry.formerIds.contains(id)) || hasHadZooKeeper;
+    }
+
+    /// The history after ZooKeeper has led or followed with it. ZooKeeper's other servers do not have a drawn id.
+    public Lineage continuedByZooKeeper() {
+        Lineage shared = origin == Origin.STANDALONE ? NONE : origin == Origin.RESTORE ? withId(0) : this;
+        return shared.asShared().withZooKeeper();
+    }
+
     public static long idFrom(long seed) {
         return new SplittableRandom(seed).nextLong(1, MAX_ID);
     }

@@ -89,15 +89,15 @@ public final class Broadcast implements Upstream {
         return ticks;
     }
 
-    /// Starts broadcasting in an established epoch.
-    public void start(long epoch) {
+    /// Starts broadcasting in an established epoch, with the zxid that follows `after`.
+    public void start(long epoch, Zxid after) {
         renewals.start(epoch);
         // Both quorums have the history, so a configuration that the previous leader proposed is committed.
         membership.activate(membership.configurations().newest());
         proposals.start(history.tree().zxid());
         ticks.start();
         membership.writeConfigNode();
-        proposer.start(epoch);
+        proposer.start(after);
     }
 
     // ---- from request to proposal

@@ -103,8 +103,8 @@ final class Proposer {
 
     /// Ephemeral znodes whose session no longer exists are removed by a closeSession txn, so that all servers
     /// delete them.
-    void start(long epoch) {
-        nextZxid = Zxid.startOf(epoch).next();
+    void start(Zxid after) {
+        nextZxid = after.next();
         Tree tree = history.tree();
         List<SessionId> orphanedOwners = new ArrayList<>();
         tree.ephemeralOwners().forEach(owner -> {

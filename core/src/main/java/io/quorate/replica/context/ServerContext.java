@@ -66,6 +66,7 @@ public final class ServerContext {
     private boolean cannotTruncate;
     private boolean neededForQuorum;
     private long maxAcceptedEpoch;
+    private boolean mayKeepEpoch;
     private long lastOutgoingLink;
 
     public ServerContext(Settings settings, Configurations configurations, Recovered recovered, long startMillis) {
@@ -97,6 +98,7 @@ public final class ServerContext {
         sessionIds = new SessionIdGenerator(
                 settings.self(), startMillis, random.nextLong(MIN_SESSION_ID_GAP, MAX_SESSION_ID_GAP));
         skipLiveSessionIds();
+        mayKeepEpoch = settings.standalone() && !recovered.declaredNew() && recovered.currentEpoch() > 0;
     }
 
     /// Needed if the times of earlier starts are unknown, as with a data directory from ZooKeeper.
@@ -210,6 +212,7 @@ public final class ServerContext {
         if (!hasFullVote()) {
             skipLiveSessionIds();
         }
+        mayKeepEpoch = false;
         standing.onSynchronized();
         leaderTimeout.onSynchronized();
     }
@@ -252,6 +255,12 @@ public final class ServerContext {
     /// again and again, each time with a quorum that does not know this epoch.
     public void recordAcceptedEpoch(long acceptedEpoch) {
         maxAcceptedEpoch = Math.max(maxAcceptedEpoch, acceptedEpoch);
+    }
+
+    /// Whether a standalone server starts without a new epoch, as in ZooKeeper. If a member's directory returned to
+    /// ZooKeeper with a higher epoch, its old data would win the next election.
+    public boolean keepsEpoch() {
+        return mayKeepEpoch && reports.lineage().isOfEnsemble();
     }
 
     /// The highest accepted epoch of this server and, as far as it knows, of the other members.

@@ -74,12 +74,21 @@ public record Answer(
         if (!hasHistory() || !other.hasHistory() || (!history.hasTxns() && !other.history.hasTxns())) {
             return false;
         }
+        if (isAtStartOf(other.lineage) && other.isAtStartOf(lineage)) {
+            return false;
+        }
         if (isZooKeeper || other.isZooKeeper) {
             return !mayBeOnZooKeeper(other) || !other.mayBeOnZooKeeper(this);
         }
         return replaces(other)
                 || other.replaces(this)
                 || (lineage.id() != other.lineage.id() && !mayBeUnnamedOn(other) && !other.mayBeUnnamedOn(this));
+    }
+
+    /// Whether this server has just the state with which that history has begun, such as the same restored backup.
+    boolean isAtStartOf(Lineage other) {
+        return lineage.beganLike(other)
+                && history.last().equals(lineage.ancestry().partedAt());
     }
 
     /// ZooKeeper shows only its epoch. That of a restore or a recovery is far above the earlier ones, and epoch 0 is

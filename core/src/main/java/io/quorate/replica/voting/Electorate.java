@@ -1,16 +1,18 @@
 package io.quorate.replica.voting;
 
+import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.HistorySummary.Condition;
+import io.quorate.protocol.peer.Lineage;
 import io.quorate.zab.quorum.Configurations;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Which candidates the present voters may elect without a roll call. Each server evaluates the same rules.
 ///
-/// @param mayBeginByMajority whether a majority of empty servers may begin a history
-record Electorate(Configurations configurations, List<Answer> voters, boolean mayBeginByMajority) {
+/// @param formerVoters empty unless an edit of `zoo.cfg` has removed voters, which may go on by the former list
+record Electorate(Configurations configurations, Set<ServerId> formerVoters, List<Answer> voters) {
 
     boolean canElectAnyone() {
         return voters.stream().anyMatch(this::canElect);
@@ -32,13 +34,16 @@ record Electorate(Configurations configurations, List<Answer> voters, boolean ma
                 && used.stream().allMatch(voter::isForeignTo);
     }
 
-    /// The new history that `elector` supports although it does not have it; null if there is none.
+    /// The history that `elector` supports in place of its own: a recovery, or after an edit the best copy. That copy
+    /// may be on a voter that the new quorum does not need.
     @Nullable
     Answer offerTo(Answer elector) {
         return voters.stream()
                 .filter(other -> other.history().isIntact() && !other.server().equals(elector.server()))
-                .filter(other -> acceptsOffer(elector, other) && !votesWith(elector, other))
-                .max(Comparator.comparing(other -> other.history().last()))
+                .filter(other -> votesWith(elector, other)
+                        ? !formerVoters.isEmpty() && other.history().isBeyond(elector.history())
+                        : acceptsOffer(elector, other))
+                .max(RollCall.BY_END)
                 .orElse(null);
     }
 
@@ -51,25 +56,12 @@ record Electorate(Configurations configurations, List<Answer> voters, boolean ma
                         || (elector.isZooKeeper() && !candidate.lineage().isNew()));
     }
 
-    /// No second voter has acknowledged a txn of a new history, so no elector can have lost one.
+    /// Only a recovery needs no roll call: it must do without the voters that are lost.
     private boolean acceptsOffer(Answer elector, Answer candidate) {
-        return switch (candidate.lineage().origin()) {
-            case RECOVERY -> voters.stream().allMatch(voter -> mayGiveWayTo(voter, candidate));
-            // Empty servers that may elect each other may as well elect one server's data.
-            case SEED, ONLY_VOTER ->
-                mayBeginByMajority
-                        && !elector.hasHistory()
-                        && voters.stream().allMatch(other -> isEmptyOrCopyOf(other, candidate));
-            case SHARED -> candidate.lineage().recoveredEpoch() > 0 && wasJoining(elector, candidate);
-            // The operator may have meant a restore to replace only that server's files.
-            case RESTORE, STANDALONE, APART -> false;
-        };
-    }
-
-    private static boolean isEmptyOrCopyOf(Answer voter, Answer seed) {
-        return voter.hasHistory()
-                ? voter.lineage().isNew() && !voter.isForeignTo(seed)
-                : !voter.history().isDamaged();
+        Lineage lineage = candidate.lineage();
+        return lineage.origin() == Lineage.Origin.RECOVERY
+                ? voters.stream().allMatch(voter -> mayGiveWayTo(voter, candidate))
+                : !lineage.isNew() && lineage.recoveredEpoch() > 0 && wasJoining(elector, candidate);
     }
 
     /// A voter keeps what it has gained since `quorate recover` looked, and a history that has a quorum after all.
@@ -95,7 +87,9 @@ record Electorate(Configurations configurations, List<Answer> voters, boolean ma
     }
 
     private boolean isQuorum(Predicate<Answer> filter) {
-        return configurations.isQuorum(
-                Answers.serversOf(voters.stream().filter(filter).toList()));
+        List<ServerId> servers =
+                Answers.serversOf(voters.stream().filter(filter).toList());
+        return configurations.isQuorum(servers)
+                && servers.stream().filter(formerVoters::contains).count() * 2 >= formerVoters.size();
     }
 }

@@ -43,6 +43,7 @@ public record Joining(
 
     /// Whether this server has writes that it must not give up for that leader.
     public boolean refuses(LeaderInfo info) {
+        own.takeIdOfSameStart(leaderBy(info).lineage());
         // ZooKeeper's notifications do not show that it has never accepted the epoch of a clone.
         boolean isAhead = info.newEpoch() < history.currentEpoch() && !marks.hasSynchronized();
         if (rollbacks.isEnabled()
@@ -134,7 +135,7 @@ public record Joining(
     public void onNewLeader(LeaderInfo info) {
         Lineage theirs = info.lineage();
         if (theirs == null) {
-            own.adopt(own.lineage().withZooKeeper());
+            own.adopt(own.lineage().continuedByZooKeeper());
         } else {
             // A leader without an id takes this server's.
             own.adopt(theirs.id() == 0 && !isUnproven(info) && own.lineage().id() != 0 ? own.lineage() : theirs);

@@ -14,6 +14,7 @@ import io.quorate.replica.peers.PeerReports;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -62,22 +63,29 @@ final class Marks {
                     .filter(start -> start.epoch() <= history.currentEpoch() || isDamaged)
                     .toList();
         }
-        Zxid end = end();
-        // A standalone server has committed its whole log. Only a standalone ZooKeeper has txns in epoch 0.
-        if (marks.containsValue(Mark.ofStandalone(history.currentEpoch()))
-                || (end.epoch() == 0 && !end.isEpochStart())) {
-            marks.clear();
-            marks.put(self, new Mark(end, 0));
-        }
+        // The mark of a standalone server is no zxid.
         marks.values().removeIf(mark -> mark.zxid().counter() > Zxid.LAST_COUNTER);
         // In a directory that was copied from another server, the roster has that server's time.
         long joined = reports.joinedMillis();
-        accounted = new Mark(end, joined == 0 ? 0 : Math.max(joined, own().joinedMillis()));
+        accounted = new Mark(end(), joined == 0 ? 0 : Math.max(joined, own().joinedMillis()));
     }
 
     /// Whether this server has had a leader's history since its start.
     boolean hasSynchronized() {
         return hasSynchronized;
+    }
+
+    /// The voters that have marks, if an edit has removed some of them since this server last had a leader.
+    Set<ServerId> votersBeforeEdit() {
+        boolean isEdited = !marks.keySet().stream().allMatch(membership.configurations()::isVoter);
+        return isEdited && !membership.isReconfigurable() && !membership.isObserver() ? marks.keySet() : Set.of();
+    }
+
+    private void forgetFormerVoters() {
+        marks.keySet()
+                .removeIf(id -> hasSynchronized
+                        && !id.equals(self)
+                        && !membership.configurations().isVoter(id));
     }
 
     private Zxid end() {
@@ -117,7 +125,7 @@ final class Marks {
     boolean onReport(ServerId member, Progress theirs) {
         List<EpochStart> all = theirs.epochs();
         reportedEpochs.put(member, all.subList(Math.max(0, all.size() - MAX_EPOCHS), all.size()));
-        marks.keySet().removeIf(server -> membership.configurations().member(server) == null);
+        forgetFormerVoters();
         Mark mark = theirs.marks().get(member);
         return mark != null && membership.configurations().isVoter(member) && !mark.equals(marks.put(member, mark));
     }
@@ -196,6 +204,7 @@ final class Marks {
     void onSynchronized(ServerId leader, long wallMillis) {
         hasSynchronized = true;
         account(new Mark(end(), 0));
+        forgetFormerVoters();
         if (leader.equals(self)) {
             List<EpochStart> next = new ArrayList<>(epochs);
             next.add(new EpochStart(history.currentEpoch(), history.lastLogged(), wallMillis));

@@ -21,42 +21,18 @@ import java.util.List;
 import java.util.Objects;
 
 /// Describes this server's history, and gives it another id whenever it parts from the history of the other servers.
-final class OwnHistory {
+///
+/// @param readable the last txn in damaged files
+record OwnHistory(
+        Settings settings,
+        Zxid readable,
+        History history,
+        Membership membership,
+        PeerReports reports,
+        Marks marks,
+        VotingRight right,
+        ReplicaClock clock) {
     private static final long INITIAL_ZNODES = Tree.initial().znodeCount();
-
-    private final Settings settings;
-    private final Zxid readable;
-    private final History history;
-    private final Membership membership;
-    private final PeerReports reports;
-    private final Marks marks;
-    private final VotingRight right;
-    private final ReplicaClock clock;
-
-    /// Whether a roll call has chosen this history, and the highest epoch that a voter knew in it.
-    private boolean isChosen;
-
-    private long rollCallEpoch;
-
-    /// @param readable the last txn in damaged files
-    OwnHistory(
-            Settings settings,
-            Zxid readable,
-            History history,
-            Membership membership,
-            PeerReports reports,
-            Marks marks,
-            VotingRight right,
-            ReplicaClock clock) {
-        this.settings = settings;
-        this.readable = readable;
-        this.history = history;
-        this.membership = membership;
-        this.reports = reports;
-        this.marks = marks;
-        this.right = right;
-        this.clock = clock;
-    }
 
     Lineage lineage() {
         return reports.lineage();
@@ -76,7 +52,7 @@ final class OwnHistory {
         long epoch = history.currentEpoch();
         if (saved.isNew() ? epoch > saved.aloneEpoch() : epoch > marks.lastEpoch()) {
             // This release leaves a record of each epoch, so ZooKeeper may have run the last one.
-            reports.setLineage((saved.origin() == Origin.STANDALONE ? Lineage.NONE : saved.asShared()).withZooKeeper());
+            reports.setLineage(saved.continuedByZooKeeper());
         }
         if (settings.standalone() || !settings.guards().healsFromPeers()) {
             return;
@@ -146,7 +122,7 @@ final class OwnHistory {
             reports.setLineage(lineage().withOrigin(Origin.STANDALONE, epoch));
             return;
         }
-        if (isEmpty()) {
+        if (isEmpty() || lineage().hasIdOfBackup()) {
             drawId();
         }
         if (isQuorumAlone()) {
@@ -201,17 +177,15 @@ final class OwnHistory {
         reports.setLineage(hasHadZooKeeper ? theirs.asShared().withZooKeeper() : theirs.asShared());
     }
 
+    /// A restored server that has missed the first election learns the id that was drawn in it.
+    void takeIdOfSameStart(Lineage theirs) {
+        if (answer().isAtStartOf(theirs) && theirs.id() != lineage().id()) {
+            reports.setLineage(theirs.withOrigin(lineage().origin(), lineage().aloneEpoch()));
+        }
+    }
+
     void onZooKeeperHasCopy() {
         reports.setLineage(lineage().withZooKeeper());
-    }
-
-    void setChosen(boolean chosen, long knownEpoch) {
-        isChosen = chosen;
-        rollCallEpoch = knownEpoch;
-    }
-
-    boolean isChosen() {
-        return isChosen;
     }
 
     private boolean isWritten() {
@@ -250,7 +224,7 @@ final class OwnHistory {
                 isDamaged ? marks.committed() : Zxid.ZERO,
                 right.state() instanceof VotingState.Voting,
                 isDamaged || isWritten(),
-                Math.min(Math.max(known, rollCallEpoch), Integer.MAX_VALUE),
+                Math.min(Math.max(known, right.rollCallEpoch()), Integer.MAX_VALUE),
                 hasDetails && !isDamaged ? history.holding() : Holding.upTo(last));
         boolean isIdFinal = !isDamaged || inDamagedFiles > 0 || lineage().isNew();
         return new Answer(settings.self(), summary, isIdFinal ? lineage() : Lineage.NONE, false, marks.epochs());

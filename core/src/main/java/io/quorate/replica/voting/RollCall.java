@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param answers in the order of the voters' ids; not empty
 /// @param mayStartEmpty false with `db.autocreate=false`
 record RollCall(Configurations configurations, List<Answer> answers, boolean mayStartEmpty) {
-    private static final Comparator<Answer> BY_END = Comparator.comparingLong(
+    static final Comparator<Answer> BY_END = Comparator.comparingLong(
                     (Answer answer) -> answer.history().epoch())
             .thenComparing(answer -> answer.history().last());
 

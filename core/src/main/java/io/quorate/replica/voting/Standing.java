@@ -60,6 +60,7 @@ public final class Standing {
     private final Election election;
     private final ReplicaClock clock;
     private final Outbox outbox;
+    private final boolean mayBeginByMajority;
 
     private @Nullable Impasse impasse;
     private @Nullable Impasse reportedImpasse;
@@ -89,7 +90,7 @@ public final class Standing {
         this.clock = clock;
         this.outbox = outbox;
         boolean mayStartEmpty = recovered.mayStartEmpty() || recovered.declaredNew();
-        boolean byMajority = mayStartEmpty && !settings.guards().needsAllVotersFirst();
+        mayBeginByMajority = mayStartEmpty && !settings.guards().needsAllVotersFirst();
         marks = new Marks(self, recovered, history, membership, reports);
         right = new VotingRight(
                 recovered.mayVote() ? new Voting(recovered.declaredNew()) : new Abstaining(recovered.rejoin()),
@@ -97,7 +98,7 @@ public final class Standing {
                 outbox);
         own = new OwnHistory(settings, recovered.readable(), history, membership, reports, marks, right, clock);
         answers = new Answers(membership);
-        verdicts = new Verdicts(own, answers, right, marks, membership, oracle, mayStartEmpty, byMajority);
+        verdicts = new Verdicts(own, answers, right, marks, membership, oracle, mayStartEmpty);
         memberLists = new MemberLists(own, answers, right, membership);
         announcer = new MarkAnnouncer(settings, marks, election, clock, outbox, this::updateReport);
         rollbacks = new Rollbacks(settings, marks, history, election, clock, outbox, announcer);
@@ -110,7 +111,7 @@ public final class Standing {
         // Weights that make an empty server a quorum are left over from a recovery.
         EnsembleConfig config = membership.config();
         boolean hasLeftOverWeights = Membership.hasVersion(config) && config.voters() > 1 && own.isQuorumAlone();
-        if (rollbacks.isEnabled() && isEmptyVoter() && (!verdicts.mayBeginByMajority() || hasLeftOverWeights)) {
+        if (rollbacks.isEnabled() && isEmptyVoter() && (!mayBeginByMajority || hasLeftOverWeights)) {
             right.awaitRollCall();
         }
         updateReport();
@@ -348,7 +349,6 @@ public final class Standing {
     public void onSynchronized() {
         isServing = true;
         right.onSynchronized();
-        own.setChosen(false, 0);
         answers.onSynchronized(own.answer());
         rollbacks.onSynchronized();
         own.onMembers();

@@ -23,8 +23,7 @@ record Verdicts(
         Marks marks,
         Membership membership,
         Oracle oracle,
-        boolean mayStartEmpty,
-        boolean mayBeginByMajority) {
+        boolean mayStartEmpty) {
 
     /// Sets this server's vote, and returns what it waits for; null if it needs no operator.
     ///
@@ -35,23 +34,25 @@ record Verdicts(
         right.limitTo(null);
         Impasse apart = meet(servingSide());
         if (apart != null) {
-            own.setChosen(false, 0);
+            right.forgetRollCall();
             right.limitTo(new Abstaining(right.reason()));
             return apart;
         }
         Impasse impasse = isIdle ? holdRollCall() : null;
         Answer self = own.answer();
-        Electorate present = electorate(answers.votersWith(self, peer -> !peer.isAlone()));
+        boolean isEdited = !marks.votersBeforeEdit().isEmpty();
+        Electorate present = electorate(answers.votersWith(
+                self, peer -> !peer.isAlone() && (!isEdited || membership.hasVotersOf(peer.config()))));
         Answer offer = membership.configurations().isVoter(self.server()) ? present.offerTo(self) : null;
         if (!answers.voters(peer -> peer.answer().staysApartFrom(self)).isEmpty()) {
-            own.setChosen(false, 0);
+            right.forgetRollCall();
         }
         if (offer != null) {
             right.limitTo(new Supporting(right.reason(), offer.asCandidate(), List.of()));
-        } else if (right.reason() == Rejoin.NONE && !own.isChosen() && !membership.isObserver()) {
+        } else if (right.reason() == Rejoin.NONE && right.rollCallEpoch() < 0 && !membership.isObserver()) {
             // ZooKeeper adopts any higher vote, so a new history sends none before it is sure of its electors.
             boolean asksOracle = oracle.applies() && answers.voters(_ -> true).isEmpty();
-            boolean lacksElectors = self.lineage().isNew() && !asksOracle && !present.canElect(self);
+            boolean lacksElectors = (isEdited || (self.lineage().isNew() && !asksOracle)) && !present.canElect(self);
             right.limitTo(lacksElectors || present.yields(self) ? new Abstaining(Rejoin.NONE) : null);
         }
         Impasse alone = findServerAlone();
@@ -86,6 +87,7 @@ record Verdicts(
                 .filter(answer -> !answer.isZooKeeper() && answer.history().votes())
                 .findFirst()
                 .orElse(side.getFirst());
+        own.takeIdOfSameStart(served.lineage());
         if (isCloneOf(served, side)) {
             if (!answers.voters(Peer::isFresh).containsAll(side)) {
                 return waiting(side, served, List.of());
@@ -146,14 +148,13 @@ record Verdicts(
             if (self.isForeignTo(winner) || self.history().isBeyond(winner.history())) {
                 right.giveUp(self, winner, "The voters have chosen the history of server " + winner.server());
             }
-            own.setChosen(true, call.knownEpoch());
-            right.acceptRollCall(self, winner, configurations.voterIds());
+            right.acceptRollCall(self, winner, configurations.voterIds(), call.knownEpoch());
         }
         return impasse;
     }
 
     private Electorate electorate(List<Answer> voters) {
-        return new Electorate(membership.configurations(), voters, mayBeginByMajority);
+        return new Electorate(membership.configurations(), marks.votersBeforeEdit(), voters);
     }
 
     /// Whether a leader must step down for another history. Its followers come to the same result once they look.

@@ -23,6 +23,9 @@ final class VotingRight {
     /// Applies in place of `state` while certain other servers are present. It is never saved.
     private @Nullable VotingState limited;
 
+    /// The highest epoch that a voter knew in the roll call that has chosen a history; -1 without such a roll call.
+    private long rollCallEpoch = -1;
+
     VotingRight(VotingState initial, LocalSessions localSessions, Outbox outbox) {
         state = initial;
         this.localSessions = localSessions;
@@ -78,7 +81,8 @@ final class VotingRight {
     }
 
     /// A server without a vote votes with its history again if that is the winner's, and otherwise supports the winner.
-    void acceptRollCall(Answer own, Answer winner, List<ServerId> voters) {
+    void acceptRollCall(Answer own, Answer winner, List<ServerId> voters, long knownEpoch) {
+        rollCallEpoch = knownEpoch;
         boolean isEqual = !own.history().isDamaged()
                 && reason() != Rejoin.SUPERSEDED
                 && !winner.history().isBeyond(own.history());
@@ -91,6 +95,14 @@ final class VotingRight {
         if (isEqual) {
             outbox.emit(new Effect.SaveRejoin(Rejoin.NONE));
         }
+    }
+
+    long rollCallEpoch() {
+        return rollCallEpoch;
+    }
+
+    void forgetRollCall() {
+        rollCallEpoch = -1;
     }
 
     /// A roll call says nothing about other voters.
@@ -109,6 +121,7 @@ final class VotingRight {
     }
 
     void onSynchronized() {
+        forgetRollCall();
         limited = null;
         if (reason() != Rejoin.NONE) {
             set(new Voting(false));

@@ -37,8 +37,8 @@ public final class RestoredDirectory {
             var _ = made.load(new TreeRecovery(TtlForms.MARKED));
             made.installSnapshot(state);
             made.epochs().save(epoch, epoch);
-            long seed = Lineage.seedOf(state.zxid(), state.digest().treeDigest());
-            new RosterFile(made.rosterFile()).write(Roster.of(Lineage.begin(Lineage.Origin.RESTORE, epoch, seed)));
+            Lineage lineage = Lineage.restored(state.zxid(), state.digest().treeDigest());
+            new RosterFile(made.rosterFile()).write(Roster.of(lineage));
         }
     }
 }

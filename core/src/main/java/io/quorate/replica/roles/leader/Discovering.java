@@ -54,7 +54,7 @@ final class Discovering extends Establishing {
         if (discovery.isEpochChosen()) {
             contact.stop();
             await(Awaited.ACCEPTED_EPOCH_SAVED);
-            history.saveEpochs(discovery.epoch(), history.currentEpoch());
+            history.saveEpochs(Math.max(discovery.epoch(), history.acceptedEpoch()), history.currentEpoch());
             context.standing().beforeLeading(discovery.epoch());
         }
     }

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderParts {
     final ServerContext context;
     final RequestPipeline pipeline;
+    final boolean keepsEpoch;
     final Discovery discovery;
     final ConnectedLearners learners;
     final OutstandingProposals proposals;
@@ -41,6 +42,10 @@ public final class LeaderParts {
         boolean alone = context.election().leadsAlone();
         long acceptedEpoch =
                 Math.max(context.maxAcceptedEpoch(), context.standing().report().knownEpoch());
+        keepsEpoch = context.keepsEpoch();
+        if (keepsEpoch) {
+            acceptedEpoch = context.history().currentEpoch() - 1;
+        }
         discovery = new Discovery(
                 context.oracle().quorumConfigs(!alone),
                 context.settings().self(),

@@ -25,7 +25,7 @@ public final class Serving extends Established {
         context.markSynchronized();
         context.clearSnapshotRequest();
         context.election().adoptEpoch(epoch);
-        broadcast.start(epoch);
+        broadcast.start(epoch, leadership.keepsEpoch ? context.history().lastLogged() : Zxid.startOf(epoch));
         heartbeats.start();
         context.outbox().emit(new Effect.StateChanged(ServerState.LEADING, "leading - broadcast"));
     }

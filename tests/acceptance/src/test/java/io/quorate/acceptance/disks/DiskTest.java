@@ -1,7 +1,6 @@
 package io.quorate.acceptance.disks;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.acceptance.harness.Agreement;
 import io.quorate.acceptance.harness.Ensemble;
@@ -17,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.apache.zookeeper.KeeperException.ConnectionLossException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -134,10 +132,9 @@ final class DiskTest extends OnTestbed {
         }
     }
 
-    /// The first write is recorded in `dataDir`, so that an ensemble never drops it without notice.
     @Test
     @Tag("long")
-    void aStandaloneServerAcknowledgesNoFirstWriteThatItCannotRecord() throws Exception {
+    void aStandaloneServerNeedsNoSpaceInDataDirForItsFirstWrite() throws Exception {
         Member alone = testbed.ensemble(1, Map.of()).member(1);
         Volume volume = testbed.volume(alone, VOLUME_KIB);
         alone.setDirectories(alone.dataDirectory(), alone.directory().resolve("log"));
@@ -145,16 +142,12 @@ final class DiskTest extends OnTestbed {
         StockClient client = testbed.connect(alone);
         volume.fill();
 
-        assertThatThrownBy(() -> client.create("/first")).isInstanceOf(ConnectionLossException.class);
-        assertThat(alone.awaitExit()).as(alone.lastLines()).isEqualTo(3);
-        assertThat(alone.logLines()).anyMatch(line -> line.matches(".*cannot write .*fork.*No space left on device"));
+        client.create("/first");
 
+        alone.kill();
         volume.makeRoom();
         alone.start();
-        StockClient next = testbed.connect(alone);
-        next.create("/first");
-        volume.fill();
-        next.create("/second");
+        assertThat(testbed.connect(alone).zk().exists("/first", false)).isNotNull();
     }
 
     /// Uses a file size limit, which needs no permission to mount.

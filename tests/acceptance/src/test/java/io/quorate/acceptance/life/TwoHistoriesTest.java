@@ -1,5 +1,6 @@
 package io.quorate.acceptance.life;
 
+import static io.quorate.acceptance.harness.Flavor.APACHE;
 import static io.quorate.acceptance.harness.Flavor.QUORATE;
 import static io.quorate.acceptance.harness.Histories.assertKeeps;
 import static io.quorate.acceptance.harness.Histories.assertServe;
@@ -99,10 +100,18 @@ final class TwoHistoriesTest extends OnTestbed {
 
     @Test
     void aRemovedServerSeedsEmptyOnesOnlyWhenAllItsVotersRun() throws Exception {
-        startWithData(QUORATE);
+        install(QUORATE);
+        configureAll("reconfigEnabled=true\nskipACL=yes");
+        String installed = Files.readString(ensemble.member(2).config());
+        String installedLast = Files.readString(ensemble.member(3).config());
+        createThrough(ensemble.start().member(3), "/shared");
+        assertServe(ensemble.members(), "shared");
+        first.stop();
+        byte[] _ = testbed.connect(ensemble.member(3)).admin().reconfigure(null, "1", null, -1, null);
         ensemble.stop();
-        configureAll("firstElection=all");
         others.forEach(TwoHistoriesTest::empty);
+        Files.writeString(ensemble.member(2).config(), installed);
+        Files.writeString(ensemble.member(3).config(), installedLast);
 
         first.start();
         others.getFirst().start();
@@ -110,6 +119,41 @@ final class TwoHistoriesTest extends OnTestbed {
         others.getLast().start();
 
         assertServe(ensemble.members(), "shared");
+    }
+
+    @Test
+    void aStandaloneStartOnZooKeepersDirectoryErasesNoWrite() throws Exception {
+        ensemble = testbed.ensemble(List.of(APACHE, APACHE, APACHE), SETTINGS);
+        first = ensemble.member(1);
+        others = ensemble.allExcept(first);
+        createThrough(ensemble.start().member(3), "/shared");
+        assertServe(ensemble.members(), "shared");
+        first.stop();
+        ensemble.awaitServing();
+        runAlone(false);
+        createThrough(ensemble.member(2), "/later");
+
+        first.start(APACHE);
+        ensemble.member(3).kill();
+
+        assertServe(ensemble.running(), "shared", "later");
+    }
+
+    @Test
+    void fiveVotersShrinkToThreeByEditsWithoutASecondLeader() throws Exception {
+        ensemble = testbed.ensemble(5, SETTINGS).startLedBy(5);
+        createThrough(ensemble.member(5), "/shared");
+        assertServe(ensemble.members(), "shared");
+        List<Member> remaining = ensemble.members().subList(0, 3);
+
+        for (Member member : remaining.subList(0, 2)) {
+            restartWithoutVotersFourAndFive(member);
+        }
+        awaitWaiting(ensemble.member(1), "Start the missing voters (3)");
+        createThrough(ensemble.member(3), "/meanwhile");
+        restartWithoutVotersFourAndFive(ensemble.member(3));
+
+        assertServe(remaining, "shared", "meanwhile");
     }
 
     // ---- restores
@@ -126,6 +170,27 @@ final class TwoHistoriesTest extends OnTestbed {
 
         assertServe(others, "shared");
         assertWaitsAndRejoins(first, "/undone", "shared");
+    }
+
+    @Test
+    void aServerThatIsLeftOutOfTheSecondRestoreOfOneBackupWaits() throws Exception {
+        startWithData(QUORATE);
+        Path backup = backUpAndWrite("/undone");
+        ensemble.stop();
+        ensemble.members().forEach(member -> restore(backup, member).succeeded());
+        createThrough(ensemble.start().member(1), "/between");
+        ensemble.stop();
+        for (Member member : others) {
+            Testbed.remove(member.dataDirectory());
+            Files.createDirectories(member.dataDirectory());
+            Files.writeString(member.data().myId(), member.id() + "\n");
+            String _ = restore(backup, member).succeeded();
+        }
+
+        ensemble.members().forEach(Member::start);
+
+        assertServe(others, "shared");
+        assertWaitsAndRejoins(first, "/between", "shared");
     }
 
     @Test
@@ -328,13 +393,19 @@ final class TwoHistoriesTest extends OnTestbed {
         String asMember = Files.readString(first.config());
         String removed = asVoter ? "(?m)^server\\.[23]=.*" : "(?m)^(server\\.|standaloneEnabled).*";
         Files.writeString(first.config(), asMember.replaceAll(removed, ""));
-        first.start();
+        first.start(QUORATE);
         var _ = first.awaitServing();
         for (String path : writes) {
             createThrough(first, path);
         }
         first.stop();
         Files.writeString(first.config(), asMember);
+    }
+
+    private static void restartWithoutVotersFourAndFive(Member member) throws IOException {
+        member.stop();
+        Files.writeString(member.config(), Files.readString(member.config()).replaceAll("(?m)^server\\.[45]=.*", ""));
+        member.start();
     }
 
     private void recoverWithoutTheLastWrite() throws Exception {

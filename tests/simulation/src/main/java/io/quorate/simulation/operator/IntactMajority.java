@@ -43,6 +43,10 @@ final class IntactMajority {
         return exists;
     }
 
+    boolean isIntact(int server) {
+        return intact.contains(server);
+    }
+
     /// Rises whenever the operator may have replaced the ensemble's history.
     int generation() {
         return generation;

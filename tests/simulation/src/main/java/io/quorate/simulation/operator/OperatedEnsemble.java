@@ -258,7 +258,7 @@ final class OperatedEnsemble {
     }
 
     /// Only a directory that has run alone, or that has met a replaced history, may make a server wait.
-    private void rejoin(List<Integer> servers) {
+    void rejoin(List<Integer> servers) {
         for (int server : servers) {
             if (majority.exists() && !forked.contains(server)) {
                 throw Guarantee.I_LIVENESS.violation("server %s waits with the ensemble's own history", server);

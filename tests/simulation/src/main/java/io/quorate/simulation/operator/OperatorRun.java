@@ -245,17 +245,27 @@ public final class OperatorRun {
                 majority.giveUp("a recovered voter may serve");
             }
             onForked(server);
+            // An empty server follows the recovered one.
+            List<Integer> followers = servers.stream()
+                    .filter(other -> other != server && !majority.isIntact(other))
+                    .toList();
+            ensemble.forked.addAll(followers);
             if (!step.has(Option.KEEP_MEMBERS)) {
-                giveVotesBack(step, server);
+                giveVotesBack(step, server, followers);
             }
         });
     }
 
-    private void giveVotesBack(Step step, int server) {
+    /// @param followers may have taken the member list of the recovery
+    private void giveVotesBack(Step step, int server, List<Integer> followers) {
         Members members = ensemble.members();
         serveAlone(step, server);
         if (!sequence.reconfigurable() || !members.voters().contains(server)) {
             site.configure(server, members);
+            if (sequence.reconfigurable()) {
+                followers.forEach(follower -> ensemble.stop(follower, false));
+                followers.forEach(follower -> site.configure(follower, members));
+            }
             return;
         }
         members.all().forEach(ensemble::start);
@@ -305,7 +315,15 @@ public final class OperatorRun {
         ensemble.install(server, Software.QUORATE);
         site.configure(server, sequence.reconfigurable() ? before.withObserver(server) : before.withVoter(server));
         ensemble.start(server);
-        ensemble.serveWithin(OperatedEnsemble.CONTACT_MILLIS, List.of(server));
+        boolean serves = ensemble.serveWithin(OperatedEnsemble.CONTACT_MILLIS, List.of(server));
+        // Two voters have no quorum without the new one, whose old data is another history than an only voter's.
+        if (!serves && before.voters().size() == 1 && site.adviceOf(server) instanceof Site.Advice.Rejoin) {
+            if (sequence.reconfigurable()) {
+                ensemble.rejoin(List.of(server));
+            } else {
+                majority.giveUp("an only voter was joined by old data");
+            }
+        }
         changeMembers(before.withVoter(server));
         ensemble.settle();
     }

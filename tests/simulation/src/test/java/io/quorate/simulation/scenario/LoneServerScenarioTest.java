@@ -26,12 +26,12 @@ final class LoneServerScenarioTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void oneServerGrowsAsSoonAsASecondRuns(boolean reconfigurable) {
+    void oneServerGrowsWhenAllVotersRun(boolean reconfigurable) {
         ScriptedOperator ensemble = new ScriptedOperator(reconfigurable);
         ensemble.runAlone(1, 1);
 
-        ensemble.assertServe(Set.of(1), 1, 2);
-        ensemble.serve(3);
+        ensemble.assertWait(1, 2);
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
         ensemble.stop(1);
         ensemble.assertServe(Set.of(1), 2, 3);
     }
@@ -86,6 +86,40 @@ final class LoneServerScenarioTest {
         assertThat(ensemble.epoch(3)).isEqualTo(1);
         assertThat(ensemble.keptOn(1)).containsExactly(1);
         assertThat(ensemble.reportsLostWrites(1)).isFalse();
+    }
+
+    @Test
+    void aMemberThatRanAloneAndAnEmptyOneWaitForTheIntactServer() {
+        ScriptedOperator ensemble = new ScriptedOperator(false).begun();
+        ensemble.runAlone(1);
+        ensemble.write(3, 2);
+        ensemble.empty(2);
+        ensemble.stop(3);
+
+        ensemble.assertWait(1, 2);
+        ensemble.start(3);
+        ensemble.rejoin(1);
+        ensemble.assertServe(Set.of(1, 2), 1, 2, 3);
+    }
+
+    @Test
+    void aDirectoryThatRanStandaloneDoesNotWinZooKeepersNextElection() {
+        ScriptedOperator ensemble = new ScriptedOperator(false).begunByZooKeeper();
+        ensemble.stop(2);
+        ensemble.site.install(2, Software.QUORATE);
+        ensemble.serve(2);
+        ensemble.stop(1);
+        ensemble.site.install(1, Software.QUORATE);
+        ensemble.site.configure(1, Members.STANDALONE);
+        ensemble.serve(1);
+        ensemble.stop(1);
+        ensemble.write(2, 2);
+        ensemble.site.install(1, Software.ZOOKEEPER);
+        ensemble.site.configure(1, ScriptedOperator.THREE);
+        ensemble.stop(3);
+        ensemble.serve(1, 2);
+
+        ensemble.assertServe(Set.of(1, 2), 2);
     }
 
     @Test
@@ -339,7 +373,7 @@ final class LoneServerScenarioTest {
     void aZooKeeperWithTheSameZxidIsNoCopy() {
         ScriptedOperator ensemble = new ScriptedOperator(false).begun();
         ensemble.stop(3);
-        ensemble.site.configure(3, Members.STANDALONE);
+        ensemble.site.configure(3, new Members(List.of(3), List.of()));
         ensemble.assertServe(Set.of(1), 1, 2, 3);
         ensemble.write(3, 2);
         ensemble.write(2, 3);
@@ -364,9 +398,7 @@ final class LoneServerScenarioTest {
     @Test
     void theServerWithAllWritesIsAdvisedAsTheSurvivor() {
         ScriptedOperator ensemble = new ScriptedOperator(false).begun();
-        ensemble.stop(3);
-        ensemble.assertServe(Set.of(1), 1, 2);
-        ensemble.stop(1, 2);
+        ensemble.stop(1, 2, 3);
         ensemble.runAlone(3, 2);
 
         ensemble.assertWait(2, 3);

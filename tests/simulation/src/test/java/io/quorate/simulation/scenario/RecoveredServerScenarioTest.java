@@ -203,7 +203,11 @@ final class RecoveredServerScenarioTest {
         if (isRecovered) {
             ensemble.recover(2, true);
         } else {
-            ensemble.runAlone(2);
+            ensemble.site.configure(2, new Members(List.of(2), List.of()));
+            ensemble.serve(2);
+            ensemble.write(2, 3);
+            ensemble.stop(2);
+            ensemble.site.configure(2, ScriptedOperator.THREE);
         }
         ensemble.recover(1, true);
 

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// `quorate restore` on some of the servers. See `docs/decisions/histories.md`.
@@ -26,6 +27,66 @@ final class RestoredBackupScenarioTest {
         ensemble.assertServe(Set.of(1), 3);
 
         assertThat(ensemble.keptOn(3)).contains(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aServerThatIsLeftOutOfTheSecondRestoreOfOneBackupWaits(boolean startsFirst) {
+        ScriptedOperator ensemble = new ScriptedOperator(false).begun();
+        IntConsumer backup = ensemble.backUpAndWrite();
+        ensemble.fill(backup, 1, 2, 3);
+        ensemble.serve(1, 2, 3);
+        ensemble.write(3, 3);
+        ensemble.stop(3);
+        ensemble.fill(backup, 1, 2);
+
+        if (startsFirst) {
+            ensemble.assertWait(1, 3);
+        }
+        ensemble.assertServe(Set.of(1), 1, 2);
+        ensemble.write(2, 4);
+        ensemble.assertWait(3);
+        ensemble.stop(2);
+        ensemble.assertWait(1, 3);
+        ensemble.assertServe(Set.of(1, 4), 1, 2);
+        ensemble.rejoin(3);
+        ensemble.assertServe(Set.of(1, 4), 3);
+
+        assertThat(ensemble.keptOn(3)).contains(3);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"QUORATE", "ZOOKEEPER"})
+    void aRestoredServerThatStartsLateJoinsWithoutACommand(Software leader) {
+        ScriptedOperator ensemble = new ScriptedOperator(false).begun();
+        ensemble.fill(ensemble.backUpAndWrite(), 1, 2, 3);
+        ensemble.site.install(3, leader);
+        ensemble.serve(2, 3);
+        ensemble.write(2, 3);
+
+        ensemble.assertServe(Set.of(1, 3), 1);
+        // ZooKeeper does not show that it has the same restore.
+        assertThat(ensemble.keptOn(1).isEmpty()).isEqualTo(leader == Software.QUORATE);
+
+        ensemble.stop(3);
+        ensemble.site.install(3, Software.QUORATE);
+        ensemble.assertServe(Set.of(1, 3), 1, 2, 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aRestoreIsServedAfterACrashAtAnyTimeOfItsFirstElection(int crashing) {
+        for (int millis = 0; millis < 300; millis += 3) {
+            ScriptedOperator ensemble = new ScriptedOperator(false).begun();
+            ensemble.fill(ensemble.backUpAndWrite(), 1, 2, 3);
+            ensemble.start(2, 3);
+            ensemble.site.scenario().passMillis(millis);
+            ensemble.stop(crashing);
+
+            ensemble.assertServe(Set.of(1), 1, 5 - crashing);
+            ensemble.write(1, 3);
+            ensemble.assertServe(Set.of(1, 3), crashing);
+        }
     }
 
     @Test
@@ -98,13 +159,13 @@ final class RestoredBackupScenarioTest {
     }
 
     @Test
-    void aRestoredStandaloneServerGrowsAsSoonAsASecondRuns() {
+    void aRestoredStandaloneServerGrows() {
         ScriptedOperator ensemble = new ScriptedOperator(false).begun();
         IntConsumer backup = ensemble.site.backUp(3);
         ensemble.empty(2, 3);
         ensemble.fill(backup, 1);
         ensemble.runAlone(1);
 
-        ensemble.assertServe(Set.of(1), 1, 2);
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
     }
 }

@@ -176,6 +176,7 @@ public final class RejoinCommand extends Subcommand {
         throw new CommandException(
                 survey.config() != null && survey.config().member(server) == null
                         ? new ServerName.ById(server).notFoundIn(survey)
+                                + " If it is being added, run this command on its machine."
                         : "Server " + server
                                 + " was not found. Start it, or name its client port with --server HOST:PORT.");
     }

@@ -76,7 +76,7 @@ final class AdminPages implements WebHandler {
         }
         return switch (path) {
             case "/live" -> probeResponse(health.isAlive(), "alive", "");
-            case "/ready" -> probeResponse(health.isReady(), "ready", health.readinessAdvice());
+            case "/ready" -> probeResponse(health.isReady(), "ready", health.readinessAdvice(stats.recentEvents().impasse()));
             case "/health" ->
                 WebResponse.text(
                         health.isWorking() ? 200 : 503,

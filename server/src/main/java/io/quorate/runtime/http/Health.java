@@ -1,5 +1,6 @@
 package io.quorate.runtime.http;
 
+import io.quorate.replica.Impasse;
 import io.quorate.admin.Fields;
 import io.quorate.admin.Json;
 import io.quorate.admin.Mode;
@@ -26,7 +27,7 @@ final class Health {
     /// The last known value, which is reported while the disk is stalled.
     private volatile long freeLogBytes = UNKNOWN;
 
-    private @Nullable Sentence firstChoice;
+    private @Nullable Sentence firstAdvice;
 
     Health(ServerStats stats) {
         this.stats = stats;
@@ -43,29 +44,23 @@ final class Health {
         return stats.status().serving() && isWorking();
     }
 
-    /// A further line for `/ready` if this server needs the operator's command or patience; otherwise empty.
-    String readinessAdvice() {
-        Optional<Sentence> choice = stats.conditions().stream()
-                .map(Condition::advice)
-                .filter(ImpasseAdvice::isChoice)
-                .findFirst();
-        Sentence shown = firstOf(choice.orElse(null));
-        if (shown != null) {
-            return shown + "\n";
-        }
-        return stats.status().rejoining().reason() == Rejoin.NONE
+    /// Further lines for `/ready` if this server needs the operator's command or patience; otherwise empty.
+    String readinessAdvice(@Nullable Impasse impasse) {
+        Sentence advice = firstOf(impasse == null ? null : ImpasseAdvice.of(impasse));
+        String rejoining = stats.status().rejoining().reason() == Rejoin.NONE
                 ? ""
                 : "This server is rejoining, and does not count for a quorum. Stop no other voter until it is ready.\n";
+        return advice == null ? rejoining : rejoining + advice + "\n";
     }
 
     /// Kubernetes merges only the events with equal texts, so the holdings stay those of the first reply.
-    private synchronized @Nullable Sentence firstOf(@Nullable Sentence choice) {
-        if (choice == null
-                || firstChoice == null
-                || !ImpasseAdvice.gist(firstChoice).equals(ImpasseAdvice.gist(choice))) {
-            firstChoice = choice;
+    private synchronized @Nullable Sentence firstOf(@Nullable Sentence advice) {
+        if (advice == null
+                || firstAdvice == null
+                || !ImpasseAdvice.gist(firstAdvice).equals(ImpasseAdvice.gist(advice))) {
+            firstAdvice = advice;
         }
-        return firstChoice;
+        return firstAdvice;
     }
 
     /// Unlike {@link #isReady}, this includes a leader with `leaderServes=no`.

@@ -1,5 +1,7 @@
 package io.quorate.acceptance.life;
 
+import io.quorate.acceptance.harness.Programs;
+import org.junit.jupiter.api.Tag;
 import static io.quorate.acceptance.harness.Histories.assertKeeps;
 import static io.quorate.acceptance.harness.Histories.assertServe;
 import static io.quorate.acceptance.harness.Histories.awaitWaiting;
@@ -22,18 +24,8 @@ final class RejoinTest extends OnTestbed {
     void theToolsNameTheCommandAndBothSidesAndTheCommandKeepsTheFiles() throws Exception {
         Ensemble ensemble = testbed.ensemble(3, Flavor.QUORATE, Map.of("preAllocSize", "64"));
         Member waiting = ensemble.member(1);
-        String asMember = Files.readString(waiting.config());
-        Files.writeString(waiting.config(), asMember.replaceAll("(?m)^server\\..*", ""));
-        ensemble.members().forEach(Member::start);
-        StockClient.createThrough(waiting, "/alone");
-        StockClient.createThrough(waiting, "/alone/child");
-        StockClient.createThrough(ensemble.member(2), "/together");
-        waiting.stop();
-        Files.writeString(waiting.config(), asMember);
+        meet(ensemble);
 
-        waiting.start();
-
-        awaitWaiting(waiting, "run quorate rejoin 1.");
         for (String tool : List.of("status", "doctor")) {
             Command.Outcome shown = testbed.quorate(tool, "--server", ensemble.connectString());
             assertThat((shown.out() + shown.err()).replaceAll("\\s+", " "))
@@ -51,5 +43,37 @@ final class RejoinTest extends OnTestbed {
         assertServe(ensemble.members(), "together");
         assertKeeps(waiting, "/alone/child");
         assertThat(waiting.ask("cond")).doesNotContain("quorate rejoin", "writes_lost");
+    }
+
+    @Test
+    @Tag("long")
+    void theConsoleShowsBothSidesAndEndsTheWait() throws Exception {
+        Ensemble ensemble = testbed.ensemble(
+                3, Flavor.QUORATE, Map.of("preAllocSize", "64", "admin.enableServer", "true", "console.changes", "true"));
+        Member waiting = ensemble.member(1);
+        meet(ensemble);
+        String token = Files.readString(waiting.dataDirectory().resolve("admin.token")).strip();
+
+        Command browser = Programs.scriptInNode("browser", "rejoin.js", Integer.toString(waiting.adminPort()), token);
+
+        assertThat(browser.run().succeeded()).contains("The served data", "6 znodes", "7 znodes", "replaced-*");
+        assertServe(ensemble.members(), "together");
+        assertKeeps(waiting, "/alone/child");
+    }
+
+    private static void meet(Ensemble ensemble) throws Exception {
+        Member waiting = ensemble.member(1);
+        String asMember = Files.readString(waiting.config());
+        Files.writeString(waiting.config(), asMember.replaceAll("(?m)^server\\..*", ""));
+        ensemble.members().forEach(Member::start);
+        StockClient.createThrough(waiting, "/alone");
+        StockClient.createThrough(waiting, "/alone/child");
+        StockClient.createThrough(ensemble.member(2), "/together");
+        waiting.stop();
+        Files.writeString(waiting.config(), asMember);
+
+        waiting.start();
+
+        awaitWaiting(waiting, "run quorate rejoin 1.");
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.acceptance.operators;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Probe;
@@ -73,6 +74,19 @@ final class ReadinessProbeTest extends OnTestbed {
                     .startsWith("not ready\n")
                     .containsSubsequence("znodes", "znodes", "quorate rejoin 3");
         });
+    }
+
+    @Test
+    @Tag("long")
+    void anEmptyMajorityNamesTheMissingVoter() {
+        Ensemble ensemble = testbed.ensemble(3, Map.of("admin.enableServer", "true", "firstElection", "all"));
+        ensemble.member(1).start();
+        ensemble.member(2).start();
+        Command probe = probeOf(ensemble.member(1));
+
+        Eventually.passes(
+                "the probe names the voter",
+                () -> assertThat(probe.run().out()).contains("Start the missing voters (3)"));
     }
 
     @Test

@@ -47,16 +47,15 @@ mtype = {
 
   /* search ACTIONS=2 */
   NO_FIRST_ID,      /* notMixed: the first leader of empty servers draws no id */
-  HASH_OF_TXN,      /* notErased: the hash of a standalone server does not cover its epoch */
   BEGUN_KEEPS_ID,   /* notErased: an only voter keeps its id after it has begun an epoch with an elector */
-  RESTORE_SEEDS,    /* notDisplaced: an empty server elects a restore without a roll call */
-  SEED_IGNORES,     /* notDisplaced: an empty server elects a seed although another written history is present */
   BEGUN_IS_NEW,     /* notErased: any empty server elects a new history that has begun an epoch with an elector */
   BEST_ID_WINS,     /* notDisplaced: a roll call chooses between two ids with writes */
+  IDLE_SURVIVOR,    /* notErased: the rules as they are, if a restore is repeated beside a server without a txn */
   RESTORED,         /* goal: a forgotten server with writes waits for two restored ones, and joins after the command */
 
   /* search ACTIONS=3 */
-  GROWN,            /* goal: a standalone server with a write leads one of two new servers, without a roll call */
+  RESTORE_KEEPS_ID, /* notErased: the first leader of a restore keeps the backup's id */
+  RESTORED_TWICE,   /* goal: a server with a write of the first restore waits for two servers of the second */
 
   /* search ALL_FIRST=1 */
   MAJORITY_FIRST,   /* notDisplaced: empty servers elect without a roll call */
@@ -70,6 +69,8 @@ mtype:Origin = { SHARED, SEED, RESTORE, RECOVERY, APART }
 #define ENSEMBLE 1
 #define FOREIGN  2
 #define BACKUP   3
+
+#define RESTORE_EPOCH 16
 
 /* A position is an epoch, and below it the number of writes in that epoch. */
 #define EPOCH      4
@@ -86,6 +87,7 @@ mtype:Origin origin[3] = SHARED;
 bool hasBegun[3];          /* it is new, but its current epoch is above the last one that it began alone */
 short former[3];           /* a bit for each former id */
 bool replaces[3];          /* it began by a recovery, and replaces its former ids */
+bool ofRestore[3];         /* it began with the restored state of the backup */
 bool marker[3];            /* it has given up its history, or has begun to join */
 bool isAlone[3];           /* it serves as the only voter */
 bool isUnlisted[3];        /* it has adopted the member list of an only voter */
@@ -100,8 +102,9 @@ short reported;            /* the ids that a serving recovery has replaced; the 
 byte actions, crashes, elections, writes, ids = BACKUP;
 byte firstZxid, twins;     /* a bit for each write that has the zxid of another write */
 short hashed, hashedId;    /* the last input of the hash, and its result */
+short hadIds[3];           /* a bit for each id of a restore that the server has had, also on an earlier disk */
 short recoveries;          /* a bit for the id of each recovery */
-bool isCalm, isCommanded, hasForeign, hasLedRestore, hasMetQuorum;  /* the last one for RIGHT_STAYS only */
+bool isCalm, isCommanded, hasForeign, hasMetQuorum;  /* the last one for RIGHT_STAYS only */
 hidden byte peer, w, isElector;
 hidden short key;
 
@@ -112,12 +115,16 @@ hidden short key;
 #define serves(x)     (hasQuorum(x) && origin[x] == SHARED)
 #define isEmpty(x)    (position[x] == 0)
 #define isWritten(x)  (tree[x] || position[x] && replaces[x] && !planted(RECOVERY_YIELDS))
-#define allIds        ((former[me] | bit(id[me])) & ~1)
+#define idsOf(x)      (bit(id[x]) | ofRestore[x] * bit(BACKUP))
+#define allIds        ((former[me] | idsOf(me)) & ~1)
 #define hasVote(x)    (position[x] && !marker[x])
-#define mayShare(x, y) (isEmpty(x) || id[x] == id[y])  /* checked again in FOLLOWERINFO and LEADERINFO */
-#define isReplaced(x, y) (replaces[y] && former[y] & bit(id[x]))
-#define isRival(x, y) (isWritten(x) && id[x] != id[y])
-#define arePeers(x, y) (hasVote(x) && hasVote(y) && id[x] == id[y])
+#define isAtStart(x)  (ofRestore[x] && tree[x] == bit(BACKUP))
+#define areEqual(x, y) (id[x] == id[y] || isAtStart(x) && isAtStart(y))
+#define takesId(x, y) (isAtStart(x) && ofRestore[y] && id[x] != id[y])
+#define mayShare(x, y) (isEmpty(x) || id[x] == id[y] || takesId(x, y))  /* checked again when they connect */
+#define isReplaced(x, y) (replaces[y] && former[y] & idsOf(x))
+#define isRival(x, y) (isWritten(x) && !areEqual(x, y))
+#define arePeers(x, y) (hasVote(x) && hasVote(y) && areEqual(x, y))
 #define hasPeer       (arePeers(me, next) || arePeers(me, previous))
 #define inMajority    ((tree[me] || replaces[me]) && origin[me] == SHARED && hasPeer)
 
@@ -130,12 +137,10 @@ hidden short key;
 #define mayStartEmpty    (!ALL_FIRST || planted(MAJORITY_FIRST))
 #define isUntried(y)     (!hasBegun[y] || planted(BEGUN_IS_NEW))
 
-#define asPeer(x, y) (hasVote(x) && (id[x] == id[y] || planted(ANY_ID)) && position[y] >= position[x] && \
+#define asPeer(x, y) (hasVote(x) && (areEqual(x, y) || planted(ANY_ID)) && position[y] >= position[x] && \
     !mustYield(x, y))
 #define asFounder(x, y) (!position[x] && !marker[x] && (planted(EMPTY_VOTES) || \
     !position[y] && mayStartEmpty && !(isCalm && !isEmpty(third(x, y)))))
-#define forSeed(x, y) ((origin[y] == SEED || origin[y] == RESTORE && planted(RESTORE_SEEDS)) && isUntried(y) && \
-    isEmpty(x) && mayStartEmpty && (!meetsRival(x, y) || planted(SEED_IGNORES)))
 #define forRecovery(x, y) (origin[y] == RECOVERY && isUntried(y) && (!hasVote(x) || \
     isReplaced(x, y) && (!(isCalm && arePeers(x, third(x, y))) || planted(QUORUM_ELECTS))))
 #define resumes(x, y) (origin[y] == RECOVERY && marker[x] && id[x] == id[y] && !planted(NO_RESUMING) && \
@@ -143,9 +148,10 @@ hidden short key;
 #define byRollCall(x, y) (called[x] && rank(y) % 16 == (called[x] - 1) % 16 && rank(y) >= called[x] - 1 && \
     (position[y] || called[y]))
 #define elects(x, y) (isLooking(x) && !marker[y] && !isUnlisted[x] && !isUnlisted[y] && (asPeer(x, y) || \
-    asFounder(x, y) || forSeed(x, y) || forRecovery(x, y) || resumes(x, y) || byRollCall(x, y)))
+    asFounder(x, y) || forRecovery(x, y) || resumes(x, y) || byRollCall(x, y)))
 
 #define forgetVote()          called[me] = 0; oldVote[me] = NONE
+#define rememberId()          hadIds[me] = hadIds[me] | ofRestore[me] * bit(id[me])
 #define setData(bits, latest) tree[me] = bits; position[me] = latest; accepted[me] = epochOf(me)
 
 /* A crash, or the end of a role. A leader without followers steps down. */
@@ -156,7 +162,8 @@ inline stop() {
 }
 
 inline setLineage(newId, newOrigin, formerIds, isReplacing) {
-  former[me] = formerIds; id[me] = newId; origin[me] = newOrigin; replaces[me] = isReplacing; hasBegun[me] = false
+  former[me] = formerIds; id[me] = newId; origin[me] = newOrigin; replaces[me] = isReplacing;
+  hasBegun[me] = false; ofRestore[me] = newOrigin == RESTORE
 }
 
 inline write() {
@@ -196,9 +203,17 @@ inline bringClone() {
 
 #define beginEpochAlone() actions++; stop(); setData(tree[me], (accepted[me] + 1) * EPOCH)
 
+/* With the data of an ensemble, a standalone server continues the last zxid. */
+inline startStandalone() {
+  if
+  :: id[me] == BACKUP || isEmpty(me) -> beginEpochAlone()
+  :: else -> actions++; stop()
+  fi
+}
+
 /* A standalone server reaches no voter, so its run and its return are one step. */
 inline returnAsMember() {
-  key = (planted(HASH_OF_TXN) -> 0 : position[me] * 16) + tree[me];
+  key = position[me] * 16 + tree[me];
   if
   :: planted(ALONE_KEEPS_ID)
   :: !planted(ALONE_KEEPS_ID) && !tree[me] -> setLineage(0, SHARED, 0, false); setData(0, 0)
@@ -233,7 +248,7 @@ inline recover(keepsMembers) {
 inline setAside(x) {
   tree[x] = 0; position[x] = 0; id[x] = 0; origin[x] = SHARED; former[x] = 0; replaces[x] = false; hasBegun[x] = false;
   accepted[x] = (planted(EPOCH_STAYS) -> accepted[x] : 0);
-  isAlone[x] = false; marker[x] = true
+  ofRestore[x] = false; isAlone[x] = false; marker[x] = true
 }
 
 inline giveUp(isAllowed) {
@@ -246,7 +261,7 @@ inline giveUp(isAllowed) {
     (serves(x) && !mustYield(third(me, x), x) || isAlone[x] && tree[x]))
 #define meetsQuorum(x)  (isLooking(me) && serves(x) && id[me] != id[x] && origin[me] == RECOVERY && !hasMetQuorum)
 #define seesRecovery(x) ((serves(x) || isAlone[x]) && isReplaced(me, x))
-#define isOverruled     (seesRecovery(next) || seesRecovery(previous) || !isCalm && reported & bit(id[me]))
+#define isOverruled     (seesRecovery(next) || seesRecovery(previous) || !isCalm && reported & idsOf(me))
 #define mustObey        (isOverruled && !planted(NO_OVERRULING) || planted(EARLY_RECOVERY) && isReplaced(me, next))
 
 inline obey() {
@@ -282,7 +297,7 @@ inline rollCall() {
 
 /* Only a recovery may pass over the third voter, unless that voter is absent and zoo.cfg is hand-written. */
 #define displaces(x) (hasVote(x) && id[x] == ENSEMBLE && tree[x] & ~tree[me])
-#define mayDisplace  (origin[me] == RECOVERY || !ALL_FIRST && !isCalm && (!position[me] || origin[me] == SEED))
+#define mayDisplace  (origin[me] == RECOVERY || !ALL_FIRST && !isCalm && !position[me])
 #define mayLead(x)   ((actions && elections < ELECTIONS || isCalm) && isLooking(me) && \
     (elects(x, me) || oldVote[x] == me && isLooking(x) && !marker[me] && (mayShare(x, me) || planted(NO_SECOND_CHECK))))
 
@@ -290,16 +305,18 @@ inline lead(voter) {
   peer = third(me, voter);
   require(notDisplaced, !(isEmpty(voter) && displaces(peer)) || mayDisplace);
   require(waitEnds, elections < ELECTIONS + 3);
-  reach(GROWN, origin[me] == SEED && tree[me] && !called[voter] && asFounder(voter, peer) && !marker[peer]);
   reach(SEEDED, origin[me] == SEED && isEmpty(voter) && id[peer] == ENSEMBLE && tree[me]);
   reach(RESUMED, hasBegun[me] && resumes(voter, me) && !called[voter]);
   elections++;
-  hasLedRestore = hasLedRestore || id[me] == BACKUP;
   w = max(accepted[voter], (called[voter] && id[peer] == id[me] -> accepted[peer] : 0));
   accepted[me] = max(accepted[me], w) + 1;
   accepted[voter] = (arePeers(me, voter) -> accepted[me] : accepted[voter]);  /* zab.pml has these steps */
-  ids = ids + !position[me];
-  id[me] = (position[me] -> id[me] : (planted(NO_FIRST_ID) -> ENSEMBLE : ids));
+  if
+  :: !position[me] && planted(NO_FIRST_ID) -> id[me] = ENSEMBLE
+  :: !position[me] && !planted(NO_FIRST_ID) || id[me] == BACKUP && !planted(RESTORE_KEEPS_ID) -> ids++; id[me] = ids
+  :: else
+  fi;
+  rememberId();
   forgetVote();
   leader[me] = me; leader[voter] = me; learner = voter
 }
@@ -309,15 +326,28 @@ inline lead(voter) {
 /* ---- joining. The leader admits a server without a vote only while it has a quorum without that server. */
 
 #define mayJoin(x)     (isLooking(me) && hasQuorum(x) && mayShare(me, x) && accepted[me] <= accepted[x])
-#define adoptLineage() setLineage(id[peer], SHARED, former[peer], replaces[peer])
 #define lostWrites     (tree[me] & ~tree[peer])
+
+inline adoptLineage() {
+  setLineage(id[peer], SHARED, former[peer], replaces[peer]);
+  ofRestore[me] = ofRestore[peer];
+  rememberId()
+}
+
+/* A server that gets a former id back is an older copy. The marks take its vote away: see rollcall.pml. */
+inline takeId(x) {
+  id[me] = id[x];
+  marker[me] = marker[me] || hadIds[me] & bit(id[x]);
+  rememberId()
+}
 
 /* One durable step. Neither digests nor marks help here: the ids alone must keep the histories apart. */
 inline synchronize() {
   peer = leader[me];
   if
+  :: takesId(me, peer) -> takeId(peer)
   :: id[me] != id[peer] && hasVote(me) && planted(ID_FIRST) -> id[me] = id[peer]
-  :: id[me] != id[peer] && !isEmpty(me) ->
+  :: id[me] != id[peer] && !isEmpty(me) && !takesId(me, peer) ->
      require(notStopped, !inMajority || origin[peer] == RECOVERY && !isCalm && !hasMetQuorum);
      setAside(me)
   :: id[me] != id[peer] && isEmpty(me) -> marker[me] = true; accepted[me] = 0; adoptLineage()
@@ -351,18 +381,26 @@ inline crash() {
 #define mayAct      (!isCalm && actions < ACTIONS && (actions || me == 0) && !isAlone[me])
 #define mayWrite    (!isCalm && writes < WRITES)
 #define yields      (serves(me) && (mustYield(next, me) || mustYield(previous, me)))
+#define seesStart(x) (isLooking(me) && serves(x) && takesId(me, x))
 #define mayAdopt(x) (isAlone[x] && isLooking(me) && hasVote(me) && (id[me] == id[x] || planted(FOREIGN_LIST)))
+
+/* An idle server has led or followed since a restore, but has no txn. It counts as equal to a server of a later
+   restore, which has forgotten its votes. So the ids protect the writes only under this condition: see README.md. */
+#define isIdle(x)      (isAtStart(x) && (id[x] != BACKUP || accepted[x] > RESTORE_EPOCH))
+#define isInSync(x, y) (serves(x) && leader[y] == x && position[y] == position[x])
+#define mayRestore     (!isIdle(next) && !isIdle(previous) || isInSync(next, previous) || isInSync(previous, next) || \
+    planted(IDLE_SURVIVOR))
 
 active [3] proctype server() provided (learner == NONE) {
 end:
   do
   :: d_step { mayAct -> replaceDisk(0, SHARED, 0, 0) }
-  :: d_step { mayAct && !hasLedRestore -> replaceDisk(BACKUP, RESTORE, bit(BACKUP), 16 * EPOCH) }
+  :: d_step { mayAct && mayRestore -> replaceDisk(BACKUP, RESTORE, bit(BACKUP), RESTORE_EPOCH * EPOCH) }
   :: d_step { mayAct && !hasForeign -> replaceDisk(FOREIGN, SHARED, bit(FOREIGN), EPOCH + 1) }
   :: d_step { mayAct && !hasForeign -> replaceDisk(FOREIGN, SHARED, bit(FOREIGN), 8 * EPOCH) }
   :: d_step { mayAct && !hasForeign && serves(next) && leader[previous] == next -> bringClone() }
-  :: d_step { mayAct && !marker[me] -> beginEpochAlone(); returnAsMember() }
-  :: d_step { mayAct && !marker[me] && mayWrite -> beginEpochAlone(); write(); returnAsMember() }
+  :: d_step { mayAct && !marker[me] -> startStandalone(); returnAsMember() }
+  :: d_step { mayAct && !marker[me] && mayWrite -> startStandalone(); write(); returnAsMember() }
   :: d_step { mayAct && !marker[me] -> beginEpochAlone(); runAsOnlyVoter() }
   :: d_step { mayAct && hasVote(me) -> beginEpochAlone(); recover(true) }
   :: d_step { mayAct && hasVote(me) -> beginEpochAlone(); recover(false) }
@@ -378,6 +416,7 @@ end:
   :: d_step { hasQuorum(me) && origin[me] != SHARED -> establish() }
   :: d_step { (actions || isCalm) && (mayJoin(next) || mayJoin(previous)) -> leader[me] = leader[next]; learner = me }
   :: d_step { !isWritten(me) && (seesLeader(next) || seesLeader(previous)) -> giveUp(false) }
+  :: d_step { seesStart(next) || seesStart(previous) -> takeId(next) }
   :: d_step { meetsQuorum(next) || meetsQuorum(previous) -> loseRight() }
   :: d_step { mustObey -> obey() }
   :: d_step { yields -> require(notStopped, !inMajority); stop() }
@@ -404,7 +443,7 @@ end:
 inline beginCalm() {
   eachVoter { called[v] = 0; oldVote[v] = NONE }
   actions = 0; crashes = 0; elections = ELECTIONS; writes = 0; reported = 0; recoveries = 0; hashed = 0; hashedId = 0;
-  firstZxid = 0; twins = 0; hasForeign = false; hasLedRestore = false; isCalm = true
+  firstZxid = 0; twins = 0; hasForeign = false; isCalm = true
 }
 
 #define isUnited (leader[0] != NONE && leader[0] == leader[1] && leader[1] == leader[2])
@@ -414,6 +453,7 @@ inline beginCalm() {
 inline rejoin() {
   isCommanded = true;
   reach(CHOSEN, !serves(me));
+  reach(RESTORED_TWICE, serves(me) && ofRestore[me] && ofRestore[next] && isRival(next, me));
   eachVoter {
     require(waitEnds, !(serves(me) && isRival(v, me) && isReplaced(v, me)));
     if
@@ -427,7 +467,7 @@ inline settle() {
   require(notStopped, !inMajority || leader[me] != NONE);
   require(waitEnds, isUnited || isNamed(0) || isNamed(1) || isNamed(2));
   reach(YIELDED, isUnited && id[me] == FOREIGN && !isCommanded);
-  reach(RESTORED, isUnited && id[me] == BACKUP && isCommanded)
+  reach(RESTORED, isUnited && ofRestore[me] && isCommanded)
 }
 
 active [3] proctype calm() {

@@ -50,7 +50,7 @@ mtype = {
   BEGUN_KEEPS_ID,   /* notErased: an only voter keeps its id after it has begun an epoch with an elector */
   BEGUN_IS_NEW,     /* notErased: any empty server elects a new history that has begun an epoch with an elector */
   BEST_ID_WINS,     /* notDisplaced: a roll call chooses between two ids with writes */
-  IDLE_SURVIVOR,    /* notErased: the rules as they are, if a restore is repeated beside a server without a txn */
+  IDLE_SURVIVOR,    /* notErased: a server of an earlier restore counts as equal while it has no txn */
   RESTORED,         /* goal: a forgotten server with writes waits for two restored ones, and joins after the command */
 
   /* search ACTIONS=3 */
@@ -119,8 +119,9 @@ hidden short key;
 #define allIds        ((former[me] | idsOf(me)) & ~1)
 #define hasVote(x)    (position[x] && !marker[x])
 #define isAtStart(x)  (ofRestore[x] && tree[x] == bit(BACKUP))
-#define areEqual(x, y) (id[x] == id[y] || isAtStart(x) && isAtStart(y))
-#define takesId(x, y) (isAtStart(x) && ofRestore[y] && id[x] != id[y])
+#define awaitsLeader(x) (isAtStart(x) && origin[x] == RESTORE && !hasBegun[x] || isAtStart(x) && planted(IDLE_SURVIVOR))
+#define areEqual(x, y) (id[x] == id[y] || awaitsLeader(x) && awaitsLeader(y))
+#define takesId(x, y) (isAtStart(x) && ofRestore[y] && id[x] != id[y] && epochOf(x) <= epochOf(y))
 #define mayShare(x, y) (isEmpty(x) || id[x] == id[y] || takesId(x, y))  /* checked again when they connect */
 #define isReplaced(x, y) (replaces[y] && former[y] & idsOf(x))
 #define isRival(x, y) (isWritten(x) && !areEqual(x, y))
@@ -384,18 +385,11 @@ inline crash() {
 #define seesStart(x) (isLooking(me) && serves(x) && takesId(me, x))
 #define mayAdopt(x) (isAlone[x] && isLooking(me) && hasVote(me) && (id[me] == id[x] || planted(FOREIGN_LIST)))
 
-/* An idle server has led or followed since a restore, but has no txn. It counts as equal to a server of a later
-   restore, which has forgotten its votes. So the ids protect the writes only under this condition: see README.md. */
-#define isIdle(x)      (isAtStart(x) && (id[x] != BACKUP || accepted[x] > RESTORE_EPOCH))
-#define isInSync(x, y) (serves(x) && leader[y] == x && position[y] == position[x])
-#define mayRestore     (!isIdle(next) && !isIdle(previous) || isInSync(next, previous) || isInSync(previous, next) || \
-    planted(IDLE_SURVIVOR))
-
 active [3] proctype server() provided (learner == NONE) {
 end:
   do
   :: d_step { mayAct -> replaceDisk(0, SHARED, 0, 0) }
-  :: d_step { mayAct && mayRestore -> replaceDisk(BACKUP, RESTORE, bit(BACKUP), RESTORE_EPOCH * EPOCH) }
+  :: d_step { mayAct -> replaceDisk(BACKUP, RESTORE, bit(BACKUP), RESTORE_EPOCH * EPOCH) }
   :: d_step { mayAct && !hasForeign -> replaceDisk(FOREIGN, SHARED, bit(FOREIGN), EPOCH + 1) }
   :: d_step { mayAct && !hasForeign -> replaceDisk(FOREIGN, SHARED, bit(FOREIGN), 8 * EPOCH) }
   :: d_step { mayAct && !hasForeign && serves(next) && leader[previous] == next -> bringClone() }

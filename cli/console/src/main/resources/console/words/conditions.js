@@ -85,8 +85,8 @@ export const CONDITIONS = {
     '用 quorate clients 查看规则。不再需要的规则，请用 quorate clients undo CLIENT 撤销。',
 
   'This server serves no clients: it is still synchronizing.': '该服务器仍在同步，暂不提供服务。',
-  'Wait. If it starts over again and again, read its log, and raise initLimit.':
-    '请等待。如果同步反复重来，请查看其日志并调大 initLimit。',
+  'Wait. If it starts over again and again, read its log. Compare the server.N lines of all servers, and raise initLimit.':
+    '请等待。如果同步反复重来，请查看其日志，比较各服务器的 server.N 行，并调大 initLimit。',
   '%s %s': '%s%s',
   'server %s': '服务器 %s',
   'the quorum port of server %s': '服务器 %s 的集群通信端口',
@@ -106,8 +106,8 @@ export const CONDITIONS = {
     '没有数据或正在重新加入的投票服务器过多。请启动所有投票服务器。如果数据已丢失，请参见 docs/troubleshooting.zh-CN.md。',
   'This server has given up its history. Start the other voters, and do not recover: this server joins when they have a leader that lists it as a voter.':
     '该服务器已放弃自己的历史。请启动其他投票服务器，不要执行恢复：它们选出 leader 并将该服务器列为投票服务器后，它会自动加入。',
-  'Read this server\'s log: it says what the server waits for. Check that the quorum ports can be reached.':
-    '查看该服务器的日志，了解它在等待什么。确认集群通信端口可达。',
+  'Read this server\'s log: it says what the server waits for. Check that the quorum ports can be reached, and that all servers have the same server.N lines.':
+    '查看该服务器的日志，了解它在等待什么。确认集群通信端口可达，且各服务器的 server.N 行相同。',
   'Start the missing servers. If they run, wait a moment, and then check the network. If they cannot return, see docs/troubleshooting.md#the-majority-is-lost.':
     '启动缺少的服务器。如果它们在运行，请稍等，再检查网络。如果它们无法恢复，请参见 docs/troubleshooting.zh-CN.md。',
   'The ensemble has no spare voter: with the voters %s, one failure can stop it.':
@@ -157,8 +157,8 @@ export const CONDITIONS = {
     '启动所有投票服务器，并恢复缺失的数据目录。如果已永久丢失，请停止数据最新的服务器，并在该服务器上运行 quorate recover。',
   'The ensemble waits for all its voters, because those that run have no data. That is normal at the first start. Start the missing voters (%s). Only if they will never run, %s':
     '正在运行的投票服务器都没有数据，所以集群要等全部投票服务器到齐。首次启动时这是正常现象。请启动缺席的投票服务器（%s）。只有确定它们不会再运行时，才需要%s',
-  'Start the missing voters (%s): they may have writes that the others lack. If they are lost for good, %s':
-    '启动缺席的投票服务器（%s）：它们可能持有其他服务器没有的写入。如果已永久丢失，请%s',
+  'Start the missing voters (%s): they may have writes that the others lack. If they run, give them the same server.N lines. If they are lost for good, %s':
+    '启动缺席的投票服务器（%s）：它们可能持有其他服务器没有的写入。如果它们正在运行，请给它们相同的 server.N 行。如果已永久丢失，请%s',
   'server %s':
     '服务器 %s',
   'servers %s':
@@ -190,8 +190,8 @@ export const CONDITIONS = {
     '%s要保留正在提供服务的数据，请运行 %s。如果要改为保留某台等待中的服务器的数据，请停止它，并让正在提供服务的服务器只剩一台运行，然后在等待的那台上运行 quorate recover ZOO_CFG，按输出的步骤操作。',
   "This server's znodes differ from its last leader's, so it does not lead. Start the other voters. To let it lead with what its files contain, restart it.":
     '本服务器的 znode 与上一任 leader 不一致，因此不担任 leader。请启动其他投票服务器。要让它以文件中的数据担任 leader，请重启它。',
-  'No voter has a history with which it may lead. If an observer has the data, stop it, and run quorate recover ZOO_CFG there. Otherwise bring the data directories back, or %s':
-    '没有投票服务器持有可用于担任 leader 的历史。如果某台 observer 还有数据，请停止它，并在其上执行 quorate recover ZOO_CFG。否则请恢复数据目录，或%s',
+  'No voter has a history with which it may lead. If an observer has the data, stop it, and run quorate recover ZOO_CFG there. If this server was recovered, put its zoo.cfg.before-recovery-EPOCH back. Otherwise bring the data directories back, or %s':
+    '没有投票服务器持有可用于担任 leader 的历史。如果某台 observer 还有数据，请停止它，并在其上执行 quorate recover ZOO_CFG。如果本服务器执行过 recover，请放回它的 zoo.cfg.before-recovery-EPOCH。否则请恢复数据目录，或%s',
   'stop server %s, run quorate recover ZOO_CFG --keep-members --allow-empty there, and start it. The ensemble then has no znodes.':
     '停止服务器 %s，在其上运行 quorate recover ZOO_CFG --keep-members --allow-empty，然后启动它。此后集群中没有任何 znode。',
   'stop server %s, run quorate recover ZOO_CFG --keep-members there, and start it. Writes after zxid %s are then lost.':

@@ -96,6 +96,11 @@ record MemberState(
         return history().last();
     }
 
+    /// Whether it waits for further voters although its history is shared, as after an edit that has removed several.
+    boolean withholdsVote() {
+        return answer != null && !answer.history().votes() && !answer.lineage().isNew();
+    }
+
     /// A directory that has run standalone gets its own id only when it starts as a member.
     boolean isForeignTo(MemberState own) {
         return answer != null

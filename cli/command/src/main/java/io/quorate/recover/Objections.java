@@ -47,7 +47,7 @@ final class Objections {
         }
         // The operator chooses between two histories, whatever their zxids.
         Predicate<MemberState> sharesHistory = member -> member.kind() == Kind.WITH_DATA && !member.isForeignTo(own);
-        List<ServerId> withData = new ArrayList<>(idsOf(others, sharesHistory));
+        List<ServerId> withData = new ArrayList<>(idsOf(others, sharesHistory.and(member -> !member.withholdsVote())));
         if (mayVote) {
             withData.add(own.server());
             withData.sort(null);

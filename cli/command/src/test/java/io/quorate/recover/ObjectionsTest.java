@@ -56,6 +56,24 @@ final class ObjectionsTest {
     }
 
     @Test
+    void serversThatWaitForFurtherVotersMakeNoQuorum() throws Exception {
+        Zxid last = Zxid.of(2, 10);
+        var waits = new HistorySummary(
+                HistorySummary.Condition.INTACT, 2, last, Zxid.ZERO, false, true, 2, Holding.upTo(last));
+        var reply = new ElectionNotification(
+                ServerState.LOOKING,
+                new Vote(new ServerId(3), Zxid.UNKNOWN, 1, 2),
+                2,
+                "",
+                PeerCapabilities.NONE,
+                false,
+                PeerReport.NONE.with(false, null, waits, Lineage.shared(7)));
+
+        assertThat(objection(true, looking(2, 2, last), MemberState.of(new ServerId(3), reply)))
+                .isEmpty();
+    }
+
+    @Test
     void onlyServersWithIntactDataMakeAQuorum() throws Exception {
         MemberState second = looking(2, 2, Zxid.of(2, 10));
         MemberState third = looking(3, 1, Zxid.of(1, 99));

@@ -87,6 +87,11 @@ public record Lineage(long id, Origin origin, long aloneEpoch, boolean hasHadZoo
                 && other.origin != Origin.ONLY_VOTER;
     }
 
+    /// Whether both are restores that have not begun an epoch. Until then, a drawn id is not final.
+    public boolean awaitsLeaderLike(Lineage other) {
+        return origin == Origin.RESTORE && other.origin == Origin.RESTORE;
+    }
+
     /// Whether other servers may have gone on with this history.
     public boolean isOfEnsemble() {
         return (id != 0 && !ancestry.formerIds.contains(id)) || hasHadZooKeeper;

@@ -74,7 +74,7 @@ public record Answer(
         if (!hasHistory() || !other.hasHistory() || (!history.hasTxns() && !other.history.hasTxns())) {
             return false;
         }
-        if (isAtStartOf(other.lineage) && other.isAtStartOf(lineage)) {
+        if (lineage.awaitsLeaderLike(other.lineage) && isAtStartOf(other.lineage) && other.isAtStartOf(lineage)) {
             return false;
         }
         if (isZooKeeper || other.isZooKeeper) {
@@ -86,9 +86,14 @@ public record Answer(
     }
 
     /// Whether this server has just the state with which that history has begun, such as the same restored backup.
-    boolean isAtStartOf(Lineage other) {
+    private boolean isAtStartOf(Lineage other) {
         return lineage.beganLike(other)
                 && history.last().equals(lineage.ancestry().partedAt());
+    }
+
+    /// Whether this server has only missed the election that drew the id. With a later epoch it would unseat `leader`.
+    boolean lagsBehind(Answer leader) {
+        return isAtStartOf(leader.lineage) && history.epoch() <= leader.history.epoch();
     }
 
     /// ZooKeeper shows only its epoch. That of a restore or a recovery is far above the earlier ones, and epoch 0 is
@@ -114,6 +119,6 @@ public record Answer(
     /// Whether only the operator may make this server take the history of `leader`. Damaged files serve no client,
     /// and are kept in any case.
     boolean staysApartFrom(Answer leader) {
-        return isUsed() && !history.isDamaged() && isForeignTo(leader) && !leader.replaces(this);
+        return isUsed() && !history.isDamaged() && isForeignTo(leader) && !leader.replaces(this) && !lagsBehind(leader);
     }
 }

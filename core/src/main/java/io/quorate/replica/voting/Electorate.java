@@ -14,10 +14,6 @@ import org.jspecify.annotations.Nullable;
 /// @param formerVoters empty unless an edit of `zoo.cfg` has removed voters, which may go on by the former list
 record Electorate(Configurations configurations, Set<ServerId> formerVoters, List<Answer> voters) {
 
-    boolean canElectAnyone() {
-        return voters.stream().anyMatch(this::canElect);
-    }
-
     boolean canElect(Answer candidate) {
         return candidate.history().isIntact()
                 && !yields(candidate)

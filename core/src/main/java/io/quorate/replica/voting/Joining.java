@@ -43,7 +43,7 @@ public record Joining(
 
     /// Whether this server has writes that it must not give up for that leader.
     public boolean refuses(LeaderInfo info) {
-        own.takeIdOfSameStart(leaderBy(info).lineage());
+        own.takeIdIfLagging(leaderBy(info));
         // ZooKeeper's notifications do not show that it has never accepted the epoch of a clone.
         boolean isAhead = info.newEpoch() < history.currentEpoch() && !marks.hasSynchronized();
         if (rollbacks.isEnabled()

@@ -75,17 +75,14 @@ final class Marks {
         return hasSynchronized;
     }
 
-    /// The voters that have marks, if an edit has removed some of them since this server last had a leader.
+    /// The voters that have marks, if an edit has removed several of them since this server last had a leader.
     Set<ServerId> votersBeforeEdit() {
-        boolean isEdited = !marks.keySet().stream().allMatch(membership.configurations()::isVoter);
-        return isEdited && !membership.isReconfigurable() && !membership.isObserver() ? marks.keySet() : Set.of();
+        boolean isEdited = marks.keySet().stream().filter(this::isFormerVoter).count() > 1;
+        return isEdited && !membership.isReconfigurable() ? marks.keySet() : Set.of();
     }
 
-    private void forgetFormerVoters() {
-        marks.keySet()
-                .removeIf(id -> hasSynchronized
-                        && !id.equals(self)
-                        && !membership.configurations().isVoter(id));
+    private boolean isFormerVoter(ServerId server) {
+        return !server.equals(self) && !membership.configurations().isVoter(server);
     }
 
     private Zxid end() {
@@ -125,7 +122,7 @@ final class Marks {
     boolean onReport(ServerId member, Progress theirs) {
         List<EpochStart> all = theirs.epochs();
         reportedEpochs.put(member, all.subList(Math.max(0, all.size() - MAX_EPOCHS), all.size()));
-        forgetFormerVoters();
+        marks.keySet().removeIf(server -> hasSynchronized && isFormerVoter(server));
         Mark mark = theirs.marks().get(member);
         return mark != null && membership.configurations().isVoter(member) && !mark.equals(marks.put(member, mark));
     }
@@ -204,7 +201,7 @@ final class Marks {
     void onSynchronized(ServerId leader, long wallMillis) {
         hasSynchronized = true;
         account(new Mark(end(), 0));
-        forgetFormerVoters();
+        marks.keySet().removeIf(this::isFormerVoter);
         if (leader.equals(self)) {
             List<EpochStart> next = new ArrayList<>(epochs);
             next.add(new EpochStart(history.currentEpoch(), history.lastLogged(), wallMillis));

@@ -177,10 +177,10 @@ record OwnHistory(
         reports.setLineage(hasHadZooKeeper ? theirs.asShared().withZooKeeper() : theirs.asShared());
     }
 
-    /// A restored server that has missed the first election learns the id that was drawn in it.
-    void takeIdOfSameStart(Lineage theirs) {
-        if (answer().isAtStartOf(theirs) && theirs.id() != lineage().id()) {
-            reports.setLineage(theirs.withOrigin(lineage().origin(), lineage().aloneEpoch()));
+    void takeIdIfLagging(Answer leader) {
+        if (leader.lineage().id() != lineage().id() && answer().lagsBehind(leader)) {
+            reports.setLineage(
+                    leader.lineage().withOrigin(lineage().origin(), lineage().aloneEpoch()));
         }
     }
 

@@ -53,7 +53,7 @@ record Verdicts(
             // ZooKeeper adopts any higher vote, so a new history sends none before it is sure of its electors.
             boolean asksOracle = oracle.applies() && answers.voters(_ -> true).isEmpty();
             boolean lacksElectors = (isEdited || (self.lineage().isNew() && !asksOracle)) && !present.canElect(self);
-            right.limitTo(lacksElectors || present.yields(self) ? new Abstaining(Rejoin.NONE) : null);
+            right.limitTo(lacksElectors || hasRival() || present.yields(self) ? new Abstaining(Rejoin.NONE) : null);
         }
         Impasse alone = findServerAlone();
         return alone == null ? impasse : alone;
@@ -69,12 +69,10 @@ record Verdicts(
     private boolean isAwaited(Answer alone) {
         Answer self = own.answer();
         Zxid last = self.history().last();
-        return alone.isUsed()
-                && alone.isForeignTo(self)
-                && (!self.isUsed()
-                        || alone.lineage().origin() == Origin.RECOVERY
-                        || membership.configurations().isIndispensable(alone.server())
-                        || (!marks.hasSynchronized() && alone.lineage().continues(self.lineage(), last)));
+        boolean isNeeded = !self.isUsed()
+                || membership.configurations().isIndispensable(alone.server())
+                || (!marks.hasSynchronized() && alone.lineage().continues(self.lineage(), last));
+        return alone.isUsed() && (alone.lineage().origin() == Origin.RECOVERY || (alone.isForeignTo(self) && isNeeded));
     }
 
     /// Compares this server's history with the one that serves, and returns the impasse if it must wait.
@@ -87,7 +85,7 @@ record Verdicts(
                 .filter(answer -> !answer.isZooKeeper() && answer.history().votes())
                 .findFirst()
                 .orElse(side.getFirst());
-        own.takeIdOfSameStart(served.lineage());
+        own.takeIdIfLagging(served);
         if (isCloneOf(served, side)) {
             if (!answers.voters(Peer::isFresh).containsAll(side)) {
                 return waiting(side, served, List.of());
@@ -132,7 +130,7 @@ record Verdicts(
         List<Answer> looking = answers.votersWith(
                 own.answer(isDisputed()), peer -> peer.isLooking() && membership.hasVotersOf(peer.config()));
         if (!configurations.isQuorum(Answers.serversOf(looking))
-                || electorate(looking).canElectAnyone()) {
+                || looking.stream().anyMatch(electorate(looking)::canElect)) {
             return null;
         }
         RollCall call = new RollCall(configurations, looking, mayStartEmpty);
@@ -160,9 +158,14 @@ record Verdicts(
     /// Whether a leader must step down for another history. Its followers come to the same result once they look.
     boolean mustLeaderStop() {
         Answer self = own.answer();
-        boolean hasRival = answers.voters(Peer::servesAlone).stream().anyMatch(this::isAwaited);
+        return hasRival()
+                || (!own.isQuorumAlone()
+                        && electorate(answers.votersWith(self, _ -> true)).yields(self));
+    }
+
+    private boolean hasRival() {
         return !own.isQuorumAlone()
-                && (hasRival || electorate(answers.votersWith(self, _ -> true)).yields(self));
+                && answers.voters(Peer::servesAlone).stream().anyMatch(this::isAwaited);
     }
 
     /// The members that stay away from the history that this server serves; null if there are none.

@@ -106,7 +106,7 @@ public record EnsembleCheck(
                     withCauses(
                             status.config().voterIds(),
                             Sentence.of(
-                                    "Wait. If it starts over again and again, read its log, and raise initLimit.")));
+                                    "Wait. If it starts over again and again, read its log. Compare the server.N lines of all servers, and raise initLimit.")));
         }
         List<ServerId> connected = reachedPeers();
         List<ServerId> reached = status.config().voterIds().stream()
@@ -138,7 +138,7 @@ public record EnsembleCheck(
                 .toList();
         Sentence advice = status.config().isQuorum(withData)
                 ? Sentence.of(
-                        "Read this server's log: it says what the server waits for. Check that the quorum ports can be reached.")
+                        "Read this server's log: it says what the server waits for. Check that the quorum ports can be reached, and that all servers have the same server.N lines.")
                 : Sentence.of(
                         "Start the missing servers. If they run, wait a moment, and then check the network. If they cannot return, see docs/troubleshooting.md#the-majority-is-lost.");
         return withCauses(status.config().voterIds(), advice);

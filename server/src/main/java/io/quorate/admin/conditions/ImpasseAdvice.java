@@ -37,7 +37,7 @@ public final class ImpasseAdvice {
                         "This server's znodes differ from its last leader's, so it does not lead. Start the other voters. To let it lead with what its files contain, restart it.");
             case NO_HISTORY ->
                 Sentence.of(
-                        "No voter has a history with which it may lead. If an observer has the data, stop it, and run quorate recover ZOO_CFG there. Otherwise bring the data directories back, or %s",
+                        "No voter has a history with which it may lead. If an observer has the data, stop it, and run quorate recover ZOO_CFG there. If this server was recovered, put its zoo.cfg.before-recovery-EPOCH back. Otherwise bring the data directories back, or %s",
                         command(impasse));
         };
     }
@@ -53,7 +53,7 @@ public final class ImpasseAdvice {
                         "The ensemble waits for all its voters, because those that run have no data. That is normal at the first start. Start the missing voters (%s). Only if they will never run, %s",
                         servers, command(impasse))
                 : Sentence.of(
-                        "Start the missing voters (%s): they may have writes that the others lack. If they are lost for good, %s",
+                        "Start the missing voters (%s): they may have writes that the others lack. If they run, give them the same server.N lines. If they are lost for good, %s",
                         servers, command(impasse));
     }
 

@@ -76,7 +76,11 @@ final class AdminPages implements WebHandler {
         }
         return switch (path) {
             case "/live" -> probeResponse(health.isAlive(), "alive", "");
-            case "/ready" -> probeResponse(health.isReady(), "ready", health.readinessAdvice(stats.recentEvents().impasse()));
+            case "/ready" ->
+                probeResponse(
+                        health.isReady(),
+                        "ready",
+                        health.readinessAdvice(stats.recentEvents().impasse()));
             case "/health" ->
                 WebResponse.text(
                         health.isWorking() ? 200 : 503,

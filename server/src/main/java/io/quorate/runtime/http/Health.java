@@ -1,20 +1,18 @@
 package io.quorate.runtime.http;
 
-import io.quorate.replica.Impasse;
 import io.quorate.admin.Fields;
 import io.quorate.admin.Json;
 import io.quorate.admin.Mode;
 import io.quorate.admin.ServerStats;
-import io.quorate.admin.conditions.Condition;
 import io.quorate.admin.conditions.ConditionJson;
 import io.quorate.admin.conditions.ImpasseAdvice;
 import io.quorate.model.Sentence;
 import io.quorate.protocol.peer.ServerState;
+import io.quorate.replica.Impasse;
 import io.quorate.replica.Rejoin;
 import io.quorate.replica.Status;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Liveness, readiness and a health report, for supervisors, load balancers and alerts.

@@ -1,7 +1,5 @@
 package io.quorate.acceptance.life;
 
-import io.quorate.acceptance.harness.Programs;
-import org.junit.jupiter.api.Tag;
 import static io.quorate.acceptance.harness.Histories.assertKeeps;
 import static io.quorate.acceptance.harness.Histories.assertServe;
 import static io.quorate.acceptance.harness.Histories.awaitWaiting;
@@ -11,11 +9,13 @@ import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Flavor;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
+import io.quorate.acceptance.harness.Programs;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.harness.Command;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// One server grows to three, but clients have written to the two new servers before it joins them.
@@ -49,10 +49,13 @@ final class RejoinTest extends OnTestbed {
     @Tag("long")
     void theConsoleShowsBothSidesAndEndsTheWait() throws Exception {
         Ensemble ensemble = testbed.ensemble(
-                3, Flavor.QUORATE, Map.of("preAllocSize", "64", "admin.enableServer", "true", "console.changes", "true"));
+                3,
+                Flavor.QUORATE,
+                Map.of("preAllocSize", "64", "admin.enableServer", "true", "console.changes", "true"));
         Member waiting = ensemble.member(1);
         meet(ensemble);
-        String token = Files.readString(waiting.dataDirectory().resolve("admin.token")).strip();
+        String token =
+                Files.readString(waiting.dataDirectory().resolve("admin.token")).strip();
 
         Command browser = Programs.scriptInNode("browser", "rejoin.js", Integer.toString(waiting.adminPort()), token);
 

@@ -1,6 +1,5 @@
 package io.quorate.acceptance.operators;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Probe;
@@ -13,6 +12,7 @@ import io.quorate.acceptance.harness.StockClient;
 import io.quorate.harness.Command;
 import io.quorate.harness.Eventually;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs the chart's readiness probe against real servers. Kubernetes puts its output into the pod's events. Needs helm.

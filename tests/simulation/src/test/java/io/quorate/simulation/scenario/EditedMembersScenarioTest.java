@@ -40,6 +40,27 @@ final class EditedMembersScenarioTest {
     }
 
     @Test
+    void aRecoveryEndsTheWaitForALostVoter() {
+        begin();
+        ensemble.stop(3, 4, 5);
+        edit(ScriptedOperator.THREE, 1, 2);
+        ensemble.assertWait(1, 2);
+
+        ensemble.recover(1, true);
+
+        ensemble.assertServe(Set.of(1), 1, 2);
+    }
+
+    @Test
+    void aDeadVoterIsReplacedWithoutAWait() {
+        ScriptedOperator three = new ScriptedOperator(false).begun();
+        three.stop(3, 1);
+        three.site.configure(1, new Members(List.of(1, 2, 4), List.of()));
+
+        three.assertServe(Set.of(1), 1, 2);
+    }
+
+    @Test
     void oneVoterAtATimeNeedsNoRollCall() {
         begin();
         ensemble.stop(5);

@@ -46,6 +46,21 @@ final class RecoveredServerScenarioTest {
     }
 
     @Test
+    void copiesOfTheRecoveredVoterElectNoSecondLeader() {
+        ScriptedOperator ensemble = withLostMajority(false);
+        ensemble.recover(1, false);
+        ensemble.serve(1);
+        ensemble.stop(1);
+        ensemble.fill(ensemble.site.copy(1), 2, 3);
+        ensemble.serve(1);
+        ensemble.write(1, 3);
+
+        ensemble.assertWait(2, 3);
+
+        assertThat(ensemble.site.log()).contains("cause=SERVES_ALONE");
+    }
+
+    @Test
     void aCopyOfAFinishedRecoveryOverrulesNoQuorumThatServes() {
         ScriptedOperator ensemble = withLostMajority(false);
         ensemble.recover(1, false);

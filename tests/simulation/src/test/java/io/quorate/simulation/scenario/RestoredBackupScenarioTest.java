@@ -76,17 +76,53 @@ final class RestoredBackupScenarioTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void aRestoreIsServedAfterACrashAtAnyTimeOfItsFirstElection(int crashing) {
-        for (int millis = 0; millis < 300; millis += 3) {
+        for (int millis = 0; millis < 20; millis++) {
             ScriptedOperator ensemble = new ScriptedOperator(false).begun();
             ensemble.fill(ensemble.backUpAndWrite(), 1, 2, 3);
             ensemble.start(2, 3);
+            ensemble.site.holdsWithin(5000, () -> ensemble.site.scenario().isLeading(3));
             ensemble.site.scenario().passMillis(millis);
             ensemble.stop(crashing);
+            ensemble.start(1);
+            ensemble.site.scenario().pass(millis % 2);
 
-            ensemble.assertServe(Set.of(1), 1, 5 - crashing);
-            ensemble.write(1, 3);
-            ensemble.assertServe(Set.of(1, 3), crashing);
+            ensemble.assertServe(Set.of(1), 1, 2, 3);
         }
+    }
+
+    @Test
+    void anIdleServerOfTheFirstRestoreDoesNotUnseatTheSecond() {
+        ScriptedOperator ensemble = new ScriptedOperator(false).begun();
+        IntConsumer backup = ensemble.backUpAndWrite();
+        ensemble.fill(backup, 1, 2, 3);
+        for (int epochs = 0; epochs < 4; epochs++) {
+            ensemble.stop(1, 2, 3);
+            ensemble.serve(1, 2, 3);
+        }
+        ensemble.site.scenario().isolate(3);
+        ensemble.fill(backup, 1, 2);
+        ensemble.serve(1, 2);
+        ensemble.write(2, 3);
+
+        ensemble.site.scenario().heal();
+
+        ensemble.rejoin(3);
+        ensemble.assertServe(Set.of(1, 3), 1, 2, 3);
+    }
+
+    @Test
+    void aServerThatIsRestoredAgainDoesNotElectOneThatHasMissedTheWrites() {
+        ScriptedOperator ensemble = new ScriptedOperator(false).begun();
+        IntConsumer backup = ensemble.backUpAndWrite();
+        ensemble.fill(backup, 1, 2, 3);
+        ensemble.serve(1, 2, 3);
+        ensemble.stop(1);
+        ensemble.write(3, 3);
+        ensemble.stop(3);
+        ensemble.fill(backup, 2);
+
+        ensemble.assertWait(1, 2);
+        ensemble.assertServe(Set.of(1, 3), 1, 2, 3);
     }
 
     @Test

@@ -41,7 +41,7 @@ final class DirectoryTableTest extends OnTestbed {
     private static final Pattern ZNODE = Pattern.compile("(?<=/)[a-zA-Z]+-(\\d|damaged|last)");
     private static final Pattern ADVICE = Pattern.compile("--keep-members|quorate rejoin");
     private static final Pattern RECOVER =
-            Pattern.compile("stop server (\\d), run quorate recover ZOO_CFG ([-a-z ]+) there");
+            Pattern.compile("stop (?:server (\\d)|the server whose data you need), run quorate recover ZOO_CFG ([-a-z ]+) there");
     private static final Pattern REJOIN =
             Pattern.compile("To keep the data (?:of 1|that is served), run quorate rejoin ([\\d ]+)");
 
@@ -63,7 +63,7 @@ final class DirectoryTableTest extends OnTestbed {
             standalone empty empty                 | 231  |                     | standalone-last
             standalone empty empty                 | 123  |                     | standalone-last
             zookeeperAlone empty empty             | 231  |                     | zookeeperAlone-last
-            zookeeperAlone empty absent            | 12   |                     | zookeeperAlone-last
+            zookeeperAlone empty absent            | 12   | missing voters (3)  | zookeeperAlone-last
             standalone standalone standalone       | 123  |                     | standalone-last
             empty empty own                        | 3123 |                     | own-last
             empty empty own                        | 3132 |                     |
@@ -207,7 +207,7 @@ final class DirectoryTableTest extends OnTestbed {
         }
         Matcher recover = RECOVER.matcher(advice);
         assertThat(recover.find()).as(advice).isTrue();
-        Member survivor = ensemble.member(Integer.parseInt(recover.group(1)));
+        Member survivor = ensemble.member(recover.group(1) == null ? 1 : Integer.parseInt(recover.group(1)));
         survivor.kill();
         String _ = testbed.quorate("recover", survivor.config(), recover.group(2), "--yes")
                 .succeeded();

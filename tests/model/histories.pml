@@ -314,7 +314,8 @@ inline lead(voter) {
   accepted[voter] = (arePeers(me, voter) -> accepted[me] : accepted[voter]);  /* zab.pml has these steps */
   if
   :: !position[me] && planted(NO_FIRST_ID) -> id[me] = ENSEMBLE
-  :: !position[me] && !planted(NO_FIRST_ID) || id[me] == BACKUP && !planted(RESTORE_KEEPS_ID) -> ids++; id[me] = ids
+  :: !position[me] && !planted(NO_FIRST_ID) || origin[me] == RESTORE && !hasBegun[me] && !planted(RESTORE_KEEPS_ID) ->
+     ids++; id[me] = ids
   :: else
   fi;
   rememberId();
@@ -337,7 +338,7 @@ inline adoptLineage() {
 
 /* A server that gets a former id back is an older copy. The marks take its vote away: see rollcall.pml. */
 inline takeId(x) {
-  id[me] = id[x];
+  id[me] = id[x]; origin[me] = origin[x]; hasBegun[me] = false;
   marker[me] = marker[me] || hadIds[me] & bit(id[x]);
   rememberId()
 }

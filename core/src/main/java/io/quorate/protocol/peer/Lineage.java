@@ -74,9 +74,9 @@ public record Lineage(long id, Origin origin, long aloneEpoch, boolean hasHadZoo
         return new Lineage(id, Origin.RESTORE, last.epoch(), false, new Ancestry(List.of(id), last, 0, 0));
     }
 
-    /// Whether no leader has drawn an id since the restore.
-    public boolean hasIdOfBackup() {
-        return origin == Origin.RESTORE && ancestry.formerIds.contains(id);
+    /// Whether this is a restore that has begun no epoch yet. Until then, a drawn id is not final.
+    public boolean awaitsFirstLeader() {
+        return origin == Origin.RESTORE && aloneEpoch == ancestry.partedAt.epoch();
     }
 
     /// Whether both histories have begun with the same txns, and neither can go on without a second voter.
@@ -87,20 +87,19 @@ public record Lineage(long id, Origin origin, long aloneEpoch, boolean hasHadZoo
                 && other.origin != Origin.ONLY_VOTER;
     }
 
-    /// Whether both are restores that have not begun an epoch. Until then, a drawn id is not final.
-    public boolean awaitsLeaderLike(Lineage other) {
-        return origin == Origin.RESTORE && other.origin == Origin.RESTORE;
-    }
-
     /// Whether other servers may have gone on with this history.
     public boolean isOfEnsemble() {
-        return (id != 0 && !ancestry.formerIds.contains(id)) || hasHadZooKeeper;
+        return (id != 0 && !hasIdOfBackup()) || hasHadZooKeeper;
     }
 
-    /// The history after ZooKeeper has led or followed with it. ZooKeeper's other servers do not have a drawn id.
+    /// The history after ZooKeeper has led or followed with it. ZooKeeper's other servers do not have a backup's id.
     public Lineage continuedByZooKeeper() {
-        Lineage shared = origin == Origin.STANDALONE ? NONE : origin == Origin.RESTORE ? withId(0) : this;
+        Lineage shared = origin == Origin.STANDALONE ? NONE : hasIdOfBackup() ? withId(0) : this;
         return shared.asShared().withZooKeeper();
+    }
+
+    private boolean hasIdOfBackup() {
+        return ancestry.formerIds.contains(id);
     }
 
     public static long idFrom(long seed) {

@@ -74,7 +74,7 @@ public record Answer(
         if (!hasHistory() || !other.hasHistory() || (!history.hasTxns() && !other.history.hasTxns())) {
             return false;
         }
-        if (lineage.awaitsLeaderLike(other.lineage) && isAtStartOf(other.lineage) && other.isAtStartOf(lineage)) {
+        if (lineage.awaitsFirstLeader() && other.lineage.awaitsFirstLeader() && lineage.beganLike(other.lineage)) {
             return false;
         }
         if (isZooKeeper || other.isZooKeeper) {
@@ -85,15 +85,12 @@ public record Answer(
                 || (lineage.id() != other.lineage.id() && !mayBeUnnamedOn(other) && !other.mayBeUnnamedOn(this));
     }
 
-    /// Whether this server has just the state with which that history has begun, such as the same restored backup.
-    private boolean isAtStartOf(Lineage other) {
-        return lineage.beganLike(other)
-                && history.last().equals(lineage.ancestry().partedAt());
-    }
-
-    /// Whether this server has only missed the election that drew the id. With a later epoch it would unseat `leader`.
+    /// Whether this server has just the state with which `leader` has begun, such as the same restored backup. With a
+    /// later epoch it would unseat that leader.
     boolean lagsBehind(Answer leader) {
-        return isAtStartOf(leader.lineage) && history.epoch() <= leader.history.epoch();
+        return lineage.beganLike(leader.lineage)
+                && history.last().equals(lineage.ancestry().partedAt())
+                && history.epoch() <= leader.history.epoch();
     }
 
     /// ZooKeeper shows only its epoch. That of a restore or a recovery is far above the earlier ones, and epoch 0 is

@@ -106,7 +106,7 @@ public record Joining(
     /// The leader begins to send its history. At LEADERINFO its id is not final: it may yet find that a follower is
     /// ahead of it.
     public void onSynchronizing(LeaderInfo info) {
-        if (!own.hasTxns()) {
+        if (!own.hasTxns() || (info.lineage() != null && own.lineage().awaitsFirstLeader())) {
             own.adopt(info.lineage() == null ? Lineage.NONE.withZooKeeper() : info.lineage());
             publish.run();
         }

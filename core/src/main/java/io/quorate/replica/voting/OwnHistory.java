@@ -122,7 +122,7 @@ record OwnHistory(
             reports.setLineage(lineage().withOrigin(Origin.STANDALONE, epoch));
             return;
         }
-        if (isEmpty() || lineage().hasIdOfBackup()) {
+        if (isEmpty() || lineage().awaitsFirstLeader()) {
             drawId();
         }
         if (isQuorumAlone()) {
@@ -179,8 +179,7 @@ record OwnHistory(
 
     void takeIdIfLagging(Answer leader) {
         if (leader.lineage().id() != lineage().id() && answer().lagsBehind(leader)) {
-            reports.setLineage(
-                    leader.lineage().withOrigin(lineage().origin(), lineage().aloneEpoch()));
+            reports.setLineage(leader.lineage());
         }
     }
 

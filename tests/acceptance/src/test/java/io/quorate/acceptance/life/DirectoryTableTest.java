@@ -40,8 +40,8 @@ final class DirectoryTableTest extends OnTestbed {
 
     private static final Pattern ZNODE = Pattern.compile("(?<=/)[a-zA-Z]+-(\\d|damaged|last)");
     private static final Pattern ADVICE = Pattern.compile("--keep-members|quorate rejoin");
-    private static final Pattern RECOVER =
-            Pattern.compile("stop (?:server (\\d)|the server whose data you need), run quorate recover ZOO_CFG ([-a-z ]+) there");
+    private static final Pattern RECOVER = Pattern.compile(
+            "stop (?:server (\\d)|the server whose data you need), run quorate recover ZOO_CFG ([-a-z ]+) there");
     private static final Pattern REJOIN =
             Pattern.compile("To keep the data (?:of 1|that is served), run quorate rejoin ([\\d ]+)");
 

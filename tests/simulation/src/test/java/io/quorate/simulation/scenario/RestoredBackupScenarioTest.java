@@ -65,8 +65,7 @@ final class RestoredBackupScenarioTest {
         ensemble.write(2, 3);
 
         ensemble.assertServe(Set.of(1, 3), 1);
-        // ZooKeeper does not show that it has the same restore.
-        assertThat(ensemble.keptOn(1).isEmpty()).isEqualTo(leader == Software.QUORATE);
+        assertThat(ensemble.keptOn(1)).isEmpty();
 
         ensemble.stop(3);
         ensemble.site.install(3, Software.QUORATE);

@@ -69,6 +69,7 @@ final class RandomOperatorTest {
                 5001657,
                 5010949,
                 5013651,
+                8000745,
                 961486506227L
             })
     void seedsThatHaveFailedKeepTheRules(long seed) throws InterruptedException {

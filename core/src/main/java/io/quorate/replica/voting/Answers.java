@@ -23,6 +23,10 @@ final class Answers {
             return state == ServerState.LOOKING;
         }
 
+        boolean leadsWith(EnsembleConfig list) {
+            return state == ServerState.LEADING && config.equals(list.text());
+        }
+
         boolean servesAlone() {
             return isAlone && state == ServerState.LEADING;
         }

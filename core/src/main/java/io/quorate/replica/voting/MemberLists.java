@@ -48,9 +48,9 @@ public final class MemberLists {
         if (theirs != null && theirs.isQuorum(List.of(self.server()))) {
             return false; // it would serve an empty tree
         }
-        // A follower that is still joining may have an older list than its leader. This server would take them in turn.
-        boolean isJoining = sender != null && !sender.history().isIntact();
-        if (notification.state() != ServerState.LOOKING && !isJoining && isLeftOver(from, notification, self)) {
+        // A follower may still have an older list than its leader. This server would take the two in turn.
+        boolean isLed = !answers.members(peer -> peer.leadsWith(membership.config())).isEmpty();
+        if (notification.state() != ServerState.LOOKING && !isLed && isLeftOver(from, notification, self)) {
             forgetVersionAbove(notification.config());
         }
         return membership.adoptNewerConfig(from, notification);

@@ -23,10 +23,6 @@ final class Answers {
             return state == ServerState.LOOKING;
         }
 
-        boolean leadsWith(EnsembleConfig list) {
-            return state == ServerState.LEADING && config.equals(list.text());
-        }
-
         boolean servesAlone() {
             return isAlone && state == ServerState.LEADING;
         }
@@ -108,6 +104,11 @@ final class Answers {
                 .filter(side -> !side.isEmpty() && (hasOracle || isQuorum(side)))
                 .findFirst()
                 .orElse(List.of());
+    }
+
+    boolean anyLeadsWith(EnsembleConfig list) {
+        String text = list.text();
+        return peers.values().stream().anyMatch(peer -> peer.state == ServerState.LEADING && text.equals(peer.config));
     }
 
     boolean isQuorum(List<Answer> side) {

@@ -45,11 +45,9 @@ public record Joining(
     public boolean refuses(LeaderInfo info) {
         own.takeIdIfLagging(leaderBy(info));
         // ZooKeeper's notifications do not show that it has never accepted the epoch of a clone.
-        boolean isAhead = info.newEpoch() < history.currentEpoch() && !marks.hasSynchronized();
-        if (rollbacks.isEnabled()
-                && info.lineage() == null
-                && isAhead
-                && own.answer().isUsed()) {
+        boolean isAhead = info.lineage() == null && info.newEpoch() < history.currentEpoch();
+        boolean isUsed = own.answer().isUsed();
+        if (rollbacks.isEnabled() && isAhead && isUsed && !marks.hasSynchronized()) {
             own.setApart();
             publish.run();
         }

@@ -48,9 +48,7 @@ public final class MemberLists {
         if (theirs != null && theirs.isQuorum(List.of(self.server()))) {
             return false; // it would serve an empty tree
         }
-        // A follower may still have an older list than its leader. This server would take the two in turn.
-        boolean isLed = !answers.members(peer -> peer.leadsWith(membership.config())).isEmpty();
-        if (notification.state() != ServerState.LOOKING && !isLed && isLeftOver(from, notification, self)) {
+        if (notification.state() != ServerState.LOOKING && isLeftOver(from, notification, self)) {
             forgetVersionAbove(notification.config());
         }
         return membership.adoptNewerConfig(from, notification);
@@ -62,7 +60,8 @@ public final class MemberLists {
         boolean speaksForQuorum = notification.state() == ServerState.LEADING && answers.isQuorum(answers.sideOf(from));
         Zxid version = new Zxid(membership.config().version());
         if (!self.hasHistory()) {
-            return version.isEpochStart() || speaksForQuorum;
+            // A follower may still have an older list than its leader. This server would take the two in turn.
+            return speaksForQuorum || (version.isEpochStart() && !answers.anyLeadsWith(membership.config()));
         }
         EnsembleConfig theirs = membership.tryParse(notification.config());
         boolean changesNothing =

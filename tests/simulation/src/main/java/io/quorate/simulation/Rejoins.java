@@ -1,6 +1,5 @@
 package io.quorate.simulation;
 
-import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.Lineage;
 import io.quorate.replica.Impasse;
 import io.quorate.simulation.checker.LineageTracker;
@@ -38,7 +37,7 @@ record Rejoins(World world, FaultInjector faults, LineageTracker servers, Majori
         boolean isServed = impasse.cause() == Impasse.Cause.OTHER_HISTORY;
         if (world.recoveredEpoch() == 0) {
             // The operator has abandoned the recovery, and keeps the history that serves, or any other one.
-            return isServed || own.origin() == Lineage.Origin.APART || isOutranked(machine.id(), impasse);
+            return isServed || !keptSide(impasse).servers().contains(machine.id());
         }
         if (!recovered.ids().contains(own.id())) {
             // Replaced disks have begun a history of their own, and clients have written to it.
@@ -50,9 +49,11 @@ record Rejoins(World world, FaultInjector faults, LineageTracker servers, Majori
                 && machine.reload().currentEpoch() > recovered.ancestry().seenEpoch();
     }
 
-    private boolean isOutranked(ServerId server, Impasse impasse) {
+    /// The command refuses to give up every side.
+    private Impasse.Side keptSide(Impasse impasse) {
         return impasse.sides().stream()
-                .takeWhile(side -> !side.servers().contains(server))
-                .anyMatch(side -> servers.lineageOf(side.servers().getFirst()).origin() != Lineage.Origin.APART);
+                .filter(side -> servers.lineageOf(side.servers().getFirst()).origin() != Lineage.Origin.APART)
+                .findFirst()
+                .orElse(impasse.sides().getFirst());
     }
 }

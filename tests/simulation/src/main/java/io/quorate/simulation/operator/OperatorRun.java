@@ -247,7 +247,7 @@ public final class OperatorRun {
             onForked(server);
             // An empty server follows the recovered one.
             List<Integer> followers = servers.stream()
-                    .filter(other -> other != server && !majority.isIntact(other))
+                    .filter(other -> !other.equals(server) && !majority.isIntact(other))
                     .toList();
             ensemble.forked.addAll(followers);
             if (!step.has(Option.KEEP_MEMBERS)) {

@@ -21,7 +21,7 @@ async function rejoin(page) {
   const button = page.getByRole('button', { name: 'Rejoin: server 1' });
   await button.click();
   await button.waitFor({ state: 'detached' });
-  await page.locator('tr.following').nth(1).waitFor();
+  await page.locator('tr.following').first().waitFor();
 }
 
 async function main() {

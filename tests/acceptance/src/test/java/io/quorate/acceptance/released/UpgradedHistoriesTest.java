@@ -66,17 +66,16 @@ final class UpgradedHistoriesTest extends OnTestbed {
         roll(false, true);
     }
 
-    /// The earlier release takes its next start as the only voter for the beginning of another history.
+    /// The earlier release takes its next start as the only voter for the beginning of another history, which has all
+    /// txns of the observer.
     @Test
-    void anObserverWaitsIfItsOnlyVoterGoesBackFirst() throws Exception {
+    void anObserverFollowsItsOnlyVoterThatGoesBackFirst() throws Exception {
         startAfter(Past.ONLY_VOTER_WITH_OBSERVER);
         roll(true, true);
 
         first.stop();
         start(false, List.of(first));
 
-        awaitWaiting(ensemble.member(2), "run quorate rejoin 2.");
-        rejoin(ensemble.member(2));
         writeAndAssertAll();
     }
 

@@ -230,6 +230,7 @@ final class SubtreeTransferTest {
     }
 
     @Test
+    @Tag("long")
     void aFileThatIsTooLargeInAnyWayChangesNothing() throws Exception {
         String top = "{\"path\": \"/a\", \"znodes\": [{\"path\": \"/a\"";
         for (BodyPublisher file : List.of(

@@ -96,6 +96,7 @@ final class DiskTest extends OnTestbed {
 
     /// The txn log has free space; snapshots and epoch files have none.
     @Test
+    @Tag("long")
     void aFailedEpochWriteIsFatalAndAFailedSnapshotIsNot() throws Exception {
         Ensemble ensemble = three("200");
         Member victim = ensemble.member(1).asProcess();

@@ -1,5 +1,6 @@
 package io.quorate.acceptance.frames;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
@@ -53,6 +54,7 @@ final class GarbageTest extends OnTestbed {
     }
 
     @Test
+    @Tag("long")
     void aThousandMisbehavingConnectionsNeitherExhaustMemoryNorBlockOthers() throws Exception {
         Ensemble ensemble = testbed.ensemble(1, Map.of("maxSessionTimeout", "120000"));
         ensemble.asProcesses().start();

@@ -60,6 +60,7 @@ final class MigrateCommandTest extends OnTestbed {
     }
 
     @Test
+    @Tag("long")
     void itStopsWhenAServerDoesNotStartAndRollsBack() throws Exception {
         Ensemble ensemble = testbed.ensemble(APACHE).start();
         Path plan = plan(ensemble);

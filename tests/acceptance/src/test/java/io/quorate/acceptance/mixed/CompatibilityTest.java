@@ -57,6 +57,7 @@ final class CompatibilityTest extends OnTestbed {
 
     /// `ApacheFilesTest` has the other kinds of snapshots, without servers.
     @Test
+    @Tag("long")
     void directoriesAreReadAsThePageSays() throws Exception {
         List.of(DirectoryHandover.AFTER_CRASH, DirectoryHandover.TORN_LOG).forEach(this::checkDirectory);
         assertThatThePageIsRight();

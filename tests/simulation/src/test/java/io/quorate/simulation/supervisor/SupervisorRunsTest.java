@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /// Runs seeds, and asserts that they reach the situations that the checks are made for.
 final class SupervisorRunsTest {
     @Test
-    @NotQuick
+    @Tag("long")
     void stopsKeepTheQuorumAndTemporaryVotersJoinAndLeave() throws InterruptedException {
         List<String> situations = List.of(
                 SupervisorRun.JOINED,
@@ -20,8 +20,7 @@ final class SupervisorRunsTest {
                 SupervisorRun.SPARED,
                 SupervisorRun.ALL_STOPPED,
                 SupervisorRun.WAITED);
-        int seeds = Boolean.getBoolean("tests.long") ? 500 : 1;
-        new SeedSearch<>(SupervisorRun::of, SupervisorRun::journal).cover(seeds, 8, situations);
+        new SeedSearch<>(SupervisorRun::of, SupervisorRun::journal).cover(500, 8, situations);
     }
 
     /// Its request is committed after the TERM. The others would count on a voter that has stopped.

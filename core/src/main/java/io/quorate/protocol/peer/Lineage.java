@@ -48,7 +48,7 @@ public record Lineage(long id, Origin origin, long aloneEpoch, boolean hasHadZoo
     /// @param formerIds the latest first. After a recovery, also the ids that it saw on the other servers
     /// @param partedAt the last txn that this history has kept of the first of these
     /// @param recoveredEpoch the epoch that `quorate recover` chose; 0 unless the history began that way
-    /// @param seenEpoch the highest epoch that the command saw
+    /// @param seenEpoch the highest epoch that the command saw. It stays if the recovery is set apart
     public record Ancestry(List<Long> formerIds, Zxid partedAt, long recoveredEpoch, long seenEpoch) {
         public static final Ancestry NONE = new Ancestry(List.of(), Zxid.ZERO, 0, 0);
 
@@ -85,6 +85,11 @@ public record Lineage(long id, Origin origin, long aloneEpoch, boolean hasHadZoo
                 && ancestry.partedAt.isAfter(Zxid.ZERO)
                 && origin != Origin.ONLY_VOTER
                 && other.origin != Origin.ONLY_VOTER;
+    }
+
+    /// Whether an operator has chosen this history, so that only an operator may give it up.
+    public boolean isChosen() {
+        return origin == Origin.RESTORE || ancestry.recoveredEpoch > 0 || ancestry.seenEpoch > 0;
     }
 
     /// Whether other servers may have gone on with this history.

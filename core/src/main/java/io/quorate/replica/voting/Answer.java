@@ -5,7 +5,6 @@ import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.HistorySummary;
 import io.quorate.protocol.peer.Lineage;
-import io.quorate.protocol.peer.Lineage.Origin;
 import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.Progress;
 import io.quorate.protocol.peer.Vote;
@@ -65,8 +64,7 @@ public record Answer(
 
     /// Whether a client has written to the history, or an operator has chosen it.
     public boolean isUsed() {
-        return hasHistory()
-                && (history.written() || lineage.origin() == Origin.RESTORE || lineage.recoveredEpoch() > 0);
+        return hasHistory() && (history.written() || lineage.isChosen());
     }
 
     public boolean isForeignTo(Answer other) {

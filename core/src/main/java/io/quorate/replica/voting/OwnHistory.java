@@ -99,7 +99,8 @@ record OwnHistory(
     /// Takes another id. Only an only voter knows where it has parted: the others may have txns of their own since.
     private void part(Origin origin, long seed) {
         Zxid partedAt = origin == Origin.ONLY_VOTER ? history.lastLogged() : Zxid.ZERO;
-        var ancestry = new Lineage.Ancestry(lineage().ids(), partedAt, 0, 0);
+        long seenEpoch = origin == Origin.APART ? lineage().ancestry().seenEpoch() : 0;
+        var ancestry = new Lineage.Ancestry(lineage().ids(), partedAt, 0, seenEpoch);
         forget();
         reports.setLineage(Lineage.begin(origin, history.currentEpoch(), seed).withAncestry(ancestry));
     }

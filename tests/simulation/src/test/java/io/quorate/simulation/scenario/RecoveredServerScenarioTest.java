@@ -46,6 +46,25 @@ final class RecoveredServerScenarioTest {
     }
 
     @Test
+    void aRecoveryWithoutWritesWaitsForTheChoiceThatItHasOffered() {
+        ScriptedOperator ensemble = new ScriptedOperator(false);
+        ensemble.serve(1, 2, 3);
+        ensemble.stop(1, 3);
+        ensemble.serve(2, 3);
+        ensemble.write(3, 1);
+        ensemble.empty(2);
+        ensemble.stop(3);
+        assertThat(ensemble.site.recover(1, true, true)).isTrue();
+        ensemble.start(3);
+        ensemble.site.scenario().pass(3);
+
+        ensemble.assertWait(1, 2);
+
+        ensemble.rejoin(1);
+        ensemble.assertServe(Set.of(1), 1, 2, 3);
+    }
+
+    @Test
     void copiesOfTheRecoveredVoterElectNoSecondLeader() {
         ScriptedOperator ensemble = withLostMajority(false);
         ensemble.recover(1, false);

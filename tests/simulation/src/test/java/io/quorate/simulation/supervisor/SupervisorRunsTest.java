@@ -2,7 +2,6 @@ package io.quorate.simulation.supervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.simulation.NotQuick;
 import io.quorate.simulation.report.SeedSearch;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

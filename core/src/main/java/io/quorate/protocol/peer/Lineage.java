@@ -68,7 +68,7 @@ public record Lineage(long id, Origin origin, long aloneEpoch, boolean hasHadZoo
         return new Lineage(idFrom(seed), origin, epoch, false, Ancestry.NONE);
     }
 
-    /// The restored state of a backup. Its first leader draws another id, or two restores of one backup were clones.
+    /// The restored state of a backup. Its first leader draws another id, so that two restores are no clones.
     public static Lineage restored(Zxid last, long treeDigest) {
         long id = idFrom(seedOf(last, treeDigest));
         return new Lineage(id, Origin.RESTORE, last.epoch(), false, new Ancestry(List.of(id), last, 0, 0));

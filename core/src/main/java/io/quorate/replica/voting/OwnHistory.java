@@ -178,6 +178,7 @@ record OwnHistory(
         reports.setLineage(hasHadZooKeeper ? theirs.asShared().withZooKeeper() : theirs.asShared());
     }
 
+    /// Otherwise a restored server that starts late would wait for `quorate rejoin`.
     void takeIdIfLagging(Answer leader) {
         if (leader.lineage().id() != lineage().id() && answer().lagsBehind(leader)) {
             reports.setLineage(leader.lineage());

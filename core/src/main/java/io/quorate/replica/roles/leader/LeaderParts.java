@@ -44,6 +44,7 @@ public final class LeaderParts {
                 Math.max(context.maxAcceptedEpoch(), context.standing().report().knownEpoch());
         keepsEpoch = context.keepsEpoch();
         if (keepsEpoch) {
+            // Discovery chooses the epoch after this one.
             acceptedEpoch = context.history().currentEpoch() - 1;
         }
         discovery = new Discovery(

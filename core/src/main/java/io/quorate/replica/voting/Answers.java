@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// The last notification of each other member that is connected.
 final class Answers {
     /// @param leader the leader or candidate in its vote
-    /// @param isAlone whether it has a new history, and is a quorum alone by its own member list
+    /// @param isAlone whether it has an intact new history, and is a quorum alone by its own member list
     /// @param isFresh false for the first notification on a connection, which may repeat one from long ago
     record Peer(Answer answer, ServerState state, ServerId leader, String config, boolean isAlone, boolean isFresh) {
         boolean isLooking() {
@@ -50,7 +50,7 @@ final class Answers {
             answer = before.answer();
         }
         EnsembleConfig theirs = answer.lineage().isNew() ? membership.tryParse(notification.config()) : null;
-        boolean isAlone = theirs != null && theirs.isQuorum(List.of(from));
+        boolean isAlone = theirs != null && answer.history().isIntact() && theirs.isQuorum(List.of(from));
         peers.put(from, new Peer(answer, notification.state(), leader, notification.config(), isAlone, before != null));
     }
 

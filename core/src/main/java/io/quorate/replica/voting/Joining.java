@@ -46,8 +46,7 @@ public record Joining(
         own.takeIdIfLagging(leaderBy(info));
         // ZooKeeper's notifications do not show that it has never accepted the epoch of a clone.
         boolean isAhead = info.lineage() == null && info.newEpoch() < history.currentEpoch();
-        boolean isUsed = own.answer().isUsed();
-        if (rollbacks.isEnabled() && isAhead && isUsed && !marks.hasSynchronized()) {
+        if (rollbacks.isEnabled() && isAhead && own.answer().isUsed() && !marks.hasSynchronized()) {
             own.setApart();
             publish.run();
         }

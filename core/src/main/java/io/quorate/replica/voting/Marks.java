@@ -31,6 +31,7 @@ final class Marks {
     private final Membership membership;
     private final PeerReports reports;
     private final boolean syncsLog;
+    private final long firstEpoch;
     private final Map<ServerId, Mark> marks = new TreeMap<>();
     /// The epochs in each member's last report.
     private final Map<ServerId, List<EpochStart>> reportedEpochs = new TreeMap<>();
@@ -55,6 +56,7 @@ final class Marks {
         this.membership = membership;
         this.reports = reports;
         syncsLog = recovered.syncsLog();
+        firstEpoch = history.currentEpoch();
         isDamaged = recovered.rejoin() == Rejoin.DAMAGED;
         // Otherwise the progress is left over from a history that is gone, or that an operator has shortened.
         if ((history.currentEpoch() > 0 || isDamaged) && !recovered.declaredNew()) {
@@ -70,9 +72,9 @@ final class Marks {
         accounted = new Mark(end(), joined == 0 ? 0 : Math.max(joined, own().joinedMillis()));
     }
 
-    /// Whether this server has had a leader's history since its start.
+    /// Whether this server has taken a leader's history since its start, even if the link failed before it was durable.
     boolean hasSynchronized() {
-        return hasSynchronized;
+        return hasSynchronized || history.currentEpoch() > firstEpoch;
     }
 
     /// The voters that have marks, if an edit has removed several of them since this server last had a leader.

@@ -55,9 +55,8 @@ public final class Rollbacks {
     }
 
     void onSynchronized() {
-        ServerId leader = election.leader();
         hasRefusedTruncation = false;
-        if (heals && leader != null) {
+        if (heals && election.leader() instanceof ServerId leader) {
             marks.onSynchronized(leader, clock.wallMillis());
             if (!isEnabled) {
                 outbox.emit(new Effect.Progressed(marks.toSaveAsStandalone()));

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.quorate.simulation.plan.Plan;
 import io.quorate.simulation.plan.PlanText;
 import io.quorate.simulation.plan.StormGenerator;
+import io.quorate.simulation.plan.StormOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -54,6 +56,23 @@ class SimulationTest {
         String plan = Files.readString(Path.of("src/test/resources/plans/late-notification-of-the-leader.txt"));
 
         assertThat(Simulation.run(PlanText.read(plan)).failure()).isNull();
+    }
+
+    /// An observer saves an epoch from its master and loses the link. The notifications are of the epoch before.
+    @Test
+    @Tag("long")
+    void aLearnerThatIsAheadOfLateNotificationsIsNoClone() {
+        assertThat(Simulation.run(StormGenerator.of(1054325000460L, 3)).failure())
+                .isNull();
+    }
+
+    /// The heaviest voter loses its disk, begins to lead alone, and hears of the others' data before its first txn.
+    @Test
+    @Tag("long")
+    void anEmptiedVoterThatOutweighsTheOthersElectsARecovery() {
+        Plan plan = StormGenerator.of(1054325000175L, 3, StormOptions.DEFAULT.withDisasters());
+
+        assertThat(Simulation.run(plan).failure()).isNull();
     }
 
     @Test

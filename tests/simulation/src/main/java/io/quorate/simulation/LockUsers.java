@@ -153,9 +153,9 @@ final class LockUsers implements LockClient.Observer {
         for (Machine machine : world.machines()) {
             if (machine.isUp()) {
                 Status status = machine.status();
-                // A frozen leader cannot expire a session. The pauses of a mild day are too short to matter.
+                // A frozen leader cannot expire a session.
                 hasLeader |= status.state() == ServerState.LEADING
-                        && (isMild || !machine.isFrozen())
+                        && !machine.isFrozen()
                         && status.outstandingProposals() == 0
                         && world.config().isQuorum(status.inSync());
                 checkRole(machine, status);

@@ -126,7 +126,7 @@ groups:
           summary: "{{ or $labels.ensemble $labels.job }} changes its leader often"
           description: >-
             A server has seen more than six elections or handovers in 30 minutes. The logs say why. Check disks,
-            network and JVM pauses, or raise leaderTimeoutMillis.
+            network and JVM pauses, or remove leaderTimeoutMillis.
           runbook: docs/failover.md#logs-and-metrics
 
   - name: quorate-memory
@@ -225,7 +225,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} might not get through an election"
           description: >-
-            Its log names the cause: credentials, a link or dataDir. Repair that before you stop a server.
+            It cannot open new connections to a voter, and its log says why. Repair that before you stop a server.
           runbook: docs/troubleshooting.md#servers-cannot-connect
 
       - alert: QuorateSlowFlushes

@@ -74,7 +74,7 @@ tests:
               <<: &advice
                 description: >-
                   A server has seen more than six elections or handovers in 30 minutes. The logs say why. Check
-                  disks, network and JVM pauses, or raise leaderTimeoutMillis.
+                  disks, network and JVM pauses, or remove leaderTimeoutMillis.
                 runbook: docs/failover.md#logs-and-metrics
               summary: a changes its leader often
           - exp_labels: {job: other, severity: warning}

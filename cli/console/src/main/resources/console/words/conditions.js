@@ -75,8 +75,7 @@ export const CONDITIONS = {
   'This server replaced a damaged data file %s ago.': '该服务器在 %s前替换了损坏的数据文件。',
   'Check the disk, and replace it if this happens again.': '检查磁盘；如再次发生，请更换磁盘。',
   'This server might not get through an election.': '该服务器可能无法完成选举。',
-  'Repair the cause before you stop a server. Until then, a silent leader is replaced only after syncLimit.':
-    '请先排除原因，再停止任何服务器。在此之前，无响应的 leader 要等 syncLimit 之后才会被替换。',
+  'Repair the cause before you stop a server.': '请先排除原因，再停止任何服务器。',
   'Cause: %s.': '原因：%s。',
 
   'An operator has limited the requests of %s. The oldest limit was set %s ago.': '运维人员已对 %s限流。最早的限流规则设置于 %s前。',

@@ -173,12 +173,10 @@ public sealed interface Event {
     record AdminCallAnswered(AdminCall call, String reply) implements ForEveryRole {}
 
     /// @param isNeeded whether a member could not connect to a new leader, or would join it too slowly
-    /// @param withoutCredentials the members whose certificate or login does not work for new connections
-    /// @param doubtsCredentials whether that may be so for any member, for example after a renewal
-    record PatienceChanged(boolean isNeeded, Set<ServerId> withoutCredentials, boolean doubtsCredentials)
-            implements ForEveryRole {
+    /// @param atRisk the members whose trials of new connections fail
+    record PatienceChanged(boolean isNeeded, Set<ServerId> atRisk) implements ForEveryRole {
         public PatienceChanged(boolean isNeeded) {
-            this(isNeeded, Set.of(), false);
+            this(isNeeded, Set.of());
         }
     }
 

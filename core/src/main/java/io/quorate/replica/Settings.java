@@ -49,7 +49,7 @@ public record Settings(
     /// How long this server, as the leader, keeps a session beyond its timeout, so that servers can confirm it without
     /// waiting. ZooKeeper's rounding to ticks gives as much on average. 0 if sessions are not confirmed.
     public int sessionGraceMillis() {
-        return !standalone && (failover.holdsClients() || failover.detectsSilence()) ? Math.max(1, tickMillis / 2) : 0;
+        return !standalone && failover.isOn() ? Math.max(1, tickMillis / 2) : 0;
     }
 
     public Settings withSessionTimeouts(int minMillis, int maxMillis) {

@@ -4,6 +4,7 @@ import static io.quorate.replica.LockstepEnsemble.LEADER_TIMEOUT_MILLIS;
 import static io.quorate.replica.LockstepEnsemble.SYNC_LIMIT_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.model.ServerId;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -53,18 +54,18 @@ class AutomaticHandOverTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"all disks stall", "a follower is down", "the timeout is 0", "a certificate is in doubt"})
+    @ValueSource(strings = {"all disks stall", "a follower is down", "failover is off", "a trial fails"})
     void leaderWithAStalledDiskStaysIf(String condition) {
         ensemble.maxBacklogBytes = 0;
-        ensemble.failover = new FailoverSettings(5000, condition.equals("the timeout is 0") ? 0 : 800);
+        ensemble.failover = condition.equals("failover is off") ? FailoverSettings.OFF : FailoverSettings.DEFAULT;
         TestClient client = ensemble.beginWithClientAt(1);
         ensemble.stuckDisks.add(3L);
         if (condition.equals("all disks stall")) {
             ensemble.stuckDisks.addAll(List.of(1L, 2L));
         } else if (condition.equals("a follower is down")) {
             ensemble.kill(2);
-        } else if (condition.equals("a certificate is in doubt")) {
-            ensemble.server(3).post(new Event.PatienceChanged(true, Set.of(), true));
+        } else if (condition.equals("a trial fails")) {
+            ensemble.server(3).post(new Event.PatienceChanged(true, Set.of(new ServerId(2))));
         }
         client.create();
 

@@ -16,12 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A leader names its successor on request. The first leader is the voter with the highest id.
@@ -147,18 +144,15 @@ class HandOverTest {
     // ---- refusals
 
     @ParameterizedTest
-    @CsvSource({"1, false", "2 3, false", "2, true", "3, true"})
-    void theSuccessorAndAQuorumNeedWorkingCredentials(String lacking, boolean handsOver) {
+    @ValueSource(longs = {1, 2, 3})
+    void theLeaderStaysWhileAMemberCouldNotConnectToItsSuccessor(long atRisk) {
         ensemble.begin();
-        Set<ServerId> servers = Stream.of(lacking.split(" "))
-                .map(id -> new ServerId(Long.parseLong(id)))
-                .collect(Collectors.toSet());
-        ensemble.server(3).post(new Event.PatienceChanged(true, servers, true));
+        ensemble.server(3).post(new Event.PatienceChanged(true, Set.of(new ServerId(atRisk))));
 
         ensemble.requestHandOver(1, 1);
 
-        assertThat(refusalsAt(1)).hasSize(handsOver ? 0 : 1).allMatch(reason -> reason.contains("certificates"));
-        assertThat(ensemble.leaderId()).isEqualTo(handsOver ? 1 : 3);
+        assertThat(refusalsAt(1)).singleElement().asString().contains("would fail for the servers [" + atRisk + "]");
+        assertThat(ensemble.leaderId()).isEqualTo(3);
     }
 
     @ParameterizedTest

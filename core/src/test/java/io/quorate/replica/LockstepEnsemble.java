@@ -14,11 +14,11 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 
-/// An ensemble without random schedules, and with the default settings of a real one: a tick of two seconds, and
-/// failover. Messages and disks take no time, so the voter with the highest id is the first leader.
+/// An ensemble without random schedules, and with the settings of a real one: a tick of two seconds, and early
+/// elections. Messages and disks take no time, so the voter with the highest id is the first leader.
 final class LockstepEnsemble extends TestEnsemble {
     static final int SYNC_LIMIT_MILLIS = 10_000;
-    static final int LEADER_TIMEOUT_MILLIS = FailoverSettings.DEFAULT.leaderTimeoutMillis();
+    static final int LEADER_TIMEOUT_MILLIS = FailoverSettings.EARLY_ELECTIONS.leaderTimeoutMillis();
     static final int STEP_MILLIS = 10;
 
     /// A role handles one timer per tick, and several may be due.
@@ -36,7 +36,7 @@ final class LockstepEnsemble extends TestEnsemble {
     LockstepEnsemble(EnsembleConfig config) {
         super(config, 1);
         tickMillis = 2000;
-        failover = FailoverSettings.DEFAULT;
+        failover = FailoverSettings.EARLY_ELECTIONS;
     }
 
     static LockstepEnsemble begun(int size, GuardSettings guards) {

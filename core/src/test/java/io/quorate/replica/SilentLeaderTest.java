@@ -335,6 +335,27 @@ class SilentLeaderTest {
         assertThat(freezeLeaderUntilReplaced()).isBetween(SYNC_LIMIT_MILLIS - 1000, SYNC_LIMIT_MILLIS + 500);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void byDefaultAPauseBelowSyncLimitChangesNothing(int size) {
+        ensemble = new LockstepEnsemble(size);
+        ensemble.failover = FailoverSettings.DEFAULT;
+        ensemble.begin();
+        TestClient client = ensemble.open(1);
+
+        for (int paused = 1; paused <= size; paused++) {
+            ensemble.server(paused).freeze();
+            ensemble.pass(SYNC_LIMIT_MILLIS / 2);
+            ensemble.server(paused).thaw();
+            ensemble.pass(1000);
+        }
+        client.create();
+        ensemble.pass(STEP_MILLIS);
+
+        assertThat(client.acknowledged).hasSize(1);
+        assertThat(ensemble.leaders).hasSize(1);
+    }
+
     @Test
     void zooKeeperFollowerCountsAsPresentUntilSyncLimit() {
         ensemble.disguiseAsZooKeeper(1);

@@ -11,11 +11,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +32,7 @@ public final class RecentEvents {
     private volatile PeerFailures quorumFailures = PeerFailures.ofQuorumPort();
     private volatile PeerFailures learnerFailures = PeerFailures.ofQuorumPort();
 
-    private final Map<String, String> electionRisks = new ConcurrentSkipListMap<>();
+    private volatile Supplier<Optional<Sentence>> electionRisk = Optional::empty;
 
     public RecentEvents() {
         add("start", Sentence.of("The server starts."), new Fields());
@@ -130,14 +129,13 @@ public final class RecentEvents {
                 .toList();
     }
 
-    /// @param source one for each caller
-    /// @param risk why an election could fail here; null if that caller knows no reason
-    public void setElectionRisk(String source, @Nullable String risk) {
-        electionRisks.compute(source, (ignored, former) -> risk);
+    public void showElectionRisk(Supplier<Optional<Sentence>> source) {
+        electionRisk = source;
     }
 
-    public List<String> electionRisks() {
-        return List.copyOf(electionRisks.values());
+    /// Why an election could fail here.
+    public Optional<Sentence> electionRisk() {
+        return electionRisk.get();
     }
 
     /// A certificate or a login that this server has rejected lately.

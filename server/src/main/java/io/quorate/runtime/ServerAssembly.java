@@ -50,7 +50,6 @@ import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.runtime.monitoring.Monitors;
 import io.quorate.runtime.monitoring.ReadinessLog;
 import io.quorate.runtime.monitoring.ReplicaLogger;
-import io.quorate.runtime.peers.ElectionWatch;
 import io.quorate.runtime.peers.OracleFile;
 import io.quorate.runtime.peers.Peers;
 import io.quorate.runtime.rules.RuleStore;
@@ -170,8 +169,6 @@ record ServerAssembly(
         if (peers != null) {
             stats.attach(peers.quorum());
             addPeerCredentials(peers, credentials);
-            new BackgroundTimer("election-watch", shutdown)
-                    .repeat(ElectionWatch.INTERVAL, peers.newWatch(stats.diskCondition(), directory));
             stats.certificates().watch(CertificatesInUse.Port.QUORUM, peers.encryption());
         }
         shutdown.add(() -> LogParking.run(directory, stats.committedTree()));

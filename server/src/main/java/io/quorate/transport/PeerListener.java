@@ -8,6 +8,7 @@ import io.netty.channel.socket.SocketChannel;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -31,6 +32,8 @@ public final class PeerListener {
     /// caller. It is shut down at `close`: the OS frees the port only when the loop has deregistered the
     /// channel, which may be long after the channel reports that it is closed.
     private final EventLoopGroup acceptLoop;
+
+    private final CountDownLatch firstAttempt = new CountDownLatch(1);
 
     // Guarded by this.
     private boolean closed;
@@ -77,6 +80,15 @@ public final class PeerListener {
                         .findFirst()
                         .orElseGet(() -> open.apply(address)))
                 .toList();
+    }
+
+    /// Returns when the first bind has succeeded or failed, or after that time.
+    public void awaitFirstAttempt(long millis) {
+        try {
+            var _ = firstAttempt.await(millis, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /// The bound address; null if it is not listening.
@@ -136,10 +148,12 @@ public final class PeerListener {
                 LOG.info("Listening for {} on {} after a retry", purpose, channel.localAddress());
             }
             failure = null;
+            firstAttempt.countDown();
         }
     }
 
     private void failed(InetSocketAddress at, Throwable cause) {
+        firstAttempt.countDown();
         // Outside the lock, since it may resolve the name.
         var unavailable = new PortUnavailableException(purpose, at, cause);
         synchronized (this) {

@@ -89,8 +89,6 @@ public final class RehearseCommand implements Callable<Integer> {
     private static Server start(LocalServer server) throws InvalidConfigException {
         var properties = new Properties();
         properties.setProperty("zookeeper.snapCount", Integer.toString(MANY / 2));
-        // A stall of a busy machine must not end the epoch, and the sessions with it.
-        properties.setProperty("zookeeper.leaderTimeoutMillis", "5000");
         var config = ConfigReader.read(List.of(server.config().toString()), properties);
         return Server.start(config, code -> Runtime.getRuntime().halt(code));
     }

@@ -92,7 +92,7 @@ public final class DiskWatchdog {
     /// Whether the disk has completed nothing for the leader's timeout, so that this server should not take over.
     public boolean isTooSlowToLead() {
         return isStalled()
-                || (settings.get().failover().detectsSilence()
+                || (settings.get().failover().isOn()
                         && waitedNanos() >= settings.get().failover().leaderTimeoutNanos());
     }
 

@@ -55,8 +55,7 @@ public final class LeaderTimeout {
     private final RecentDelay changes = new RecentDelay(HALF_LIFE_NANOS);
     private final RecentDelay gaps = new RecentDelay(Silence.HALF_LIFE_NANOS);
     private boolean isPatient;
-    private Set<ServerId> withoutCredentials = Set.of();
-    private boolean doubtsCredentials;
+    private Set<ServerId> atRisk = Set.of();
     private boolean wasUnreached;
     private boolean rejoinsSlowly;
     private long estimatedAtNanos = Long.MIN_VALUE;
@@ -146,18 +145,12 @@ public final class LeaderTimeout {
 
     public void onPatienceChanged(Event.PatienceChanged patience) {
         isPatient = patience.isNeeded();
-        withoutCredentials = patience.withoutCredentials();
-        doubtsCredentials = patience.doubtsCredentials();
+        atRisk = patience.atRisk();
     }
 
-    /// Whether some member might not connect to a new leader at all.
-    public boolean doubtsCredentials() {
-        return doubtsCredentials;
-    }
-
-    /// The members that could not connect to a new leader at all.
-    public Set<ServerId> withoutCredentials() {
-        return withoutCredentials;
+    /// The members that could not connect to a new leader.
+    public Set<ServerId> atRisk() {
+        return atRisk;
     }
 
     /// How far silences may raise the timeout. Sessions are not confirmed during a silence, so an election is better
@@ -216,8 +209,8 @@ public final class LeaderTimeout {
         // A connection and its first packet are two round trips.
         long expectedNanos = Math.max(changeNanos(), 2 * gaps.nanosAt(clock.nowNanos()));
         long nanos = Math.max(failover.handOverNanos() << doublings, MARGIN * expectedNanos);
-        boolean applies = failover.detectsSilence()
-                && nanos < clock.ticksNanos(settings.get().initLimitTicks());
+        boolean applies =
+                failover.isOn() && nanos < clock.ticksNanos(settings.get().initLimitTicks());
         long patienceNanos = applies ? nanos : Timer.NEVER;
         attempt.start(clock.nowNanos(), patienceNanos);
         return patienceNanos;

@@ -179,7 +179,6 @@ public final class MarkAnnouncer {
 
     /// An announcement after a longer silence would withdraw this server's suspicion of its leader.
     void setHeartbeat(FailoverSettings failover) {
-        announceNanos =
-                failover.detectsSilence() ? Math.min(ANNOUNCE_NANOS, failover.heartbeatNanos()) : ANNOUNCE_NANOS;
+        announceNanos = failover.isOn() ? Math.min(ANNOUNCE_NANOS, failover.heartbeatNanos()) : ANNOUNCE_NANOS;
     }
 }

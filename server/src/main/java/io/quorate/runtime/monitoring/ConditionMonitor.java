@@ -106,7 +106,7 @@ public final class ConditionMonitor {
                         stats::observers,
                         membership.oracle() != null),
                 new RejoiningCheck(() -> lossOfData(stats), stats.recentEvents()::impasse),
-                new ElectionCheck(stats.recentEvents()::electionRisks),
+                new ElectionCheck(stats.recentEvents()::electionRisk),
                 new LostWritesCheck(lostWrites),
                 new HeapCheck(() -> stats.status().memory(), stats::grownSubtrees, membership.standalone()),
                 new CounterCheck(stats::appliedTree),

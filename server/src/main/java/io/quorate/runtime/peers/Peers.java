@@ -1,12 +1,12 @@
 package io.quorate.runtime.peers;
 
 import io.quorate.admin.RecentEvents;
-import io.quorate.admin.conditions.DiskCondition;
 import io.quorate.model.HostPort;
 import io.quorate.model.Invariant;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.PeerReport;
+import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.replica.GuardSettings;
@@ -20,7 +20,6 @@ import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.sasl.Login;
 import io.quorate.sasl.LoginFailure;
 import io.quorate.sasl.LoginListener;
-import io.quorate.storage.directory.DataDirectory;
 import io.quorate.transport.DirectMemory;
 import io.quorate.transport.Inbox;
 import io.quorate.transport.PeerFailures;
@@ -68,9 +67,7 @@ public final class Peers {
     private final QuorumPort quorum;
     private final PeerSecurity security;
     private final LogScanner scanner;
-    private final CredentialWatch credentials;
     private final Supplier<Status> statuses;
-    private final RecentEvents recentEvents;
     private final PeerFailures quorumFailures = PeerFailures.ofQuorumPort();
     private final Map<ServerId, PeerReport> reports = new ConcurrentHashMap<>();
     private final Set<ServerId> withoutHealing = ConcurrentHashMap.newKeySet();
@@ -98,7 +95,6 @@ public final class Peers {
         ServerConfig config = inEffect.get();
         this.scanner = scanner;
         this.statuses = statuses;
-        this.recentEvents = recentEvents;
         this.membership = config.membership();
         configurations = membership.configurations();
         ServerConfig.PeerTiming timing = config.peers();
@@ -128,6 +124,7 @@ public final class Peers {
                     inbox.post(event);
                 });
         election.expectOnly(this::isExpected);
+        election.tryConnectionsTo(() -> statuses.get().inSync());
         quorum = new QuorumPort(
                 loops,
                 new QuorumSettings(
@@ -138,12 +135,7 @@ public final class Peers {
                 security,
                 inbox,
                 zxid -> new BoundedTreeReceiver(zxid, forms, appliedTree.get(), capacityBytes(inEffect.get())));
-        credentials = new CredentialWatch(
-                security,
-                this::hostsOfConnectedVoters,
-                statuses,
-                failure -> setRisk(ElectionPort.Hazard.CREDENTIALS, failure),
-                doubt -> setRisk(ElectionPort.Hazard.RENEWAL, doubt));
+        recentEvents.showElectionRisk(election::risk);
         recentEvents.showFailuresOf(election.failures(), quorumFailures, quorum.refusals());
     }
 
@@ -161,13 +153,6 @@ public final class Peers {
         return configurations.current().isQuorum(List.of(membership.self()));
     }
 
-    private List<String> hostsOfConnectedVoters() {
-        return configurations.current().members().values().stream()
-                .filter(member -> member.votes() && reports.containsKey(member.server()))
-                .map(member -> member.address().host())
-                .toList();
-    }
-
     /// A voter tries to load any tree, as the quorum may need it.
     private long capacityBytes(ServerConfig config) {
         GuardSettings guards = ConfiguredGuards.of(config);
@@ -175,18 +160,7 @@ public final class Peers {
     }
 
     public void setRejoinsSlowly(boolean isSlow) {
-        election.setHazard(ElectionPort.Hazard.SLOW_REJOIN, isSlow);
-    }
-
-    private void setRisk(ElectionPort.Hazard hazard, @Nullable String risk) {
-        election.setHazard(hazard, risk != null);
-        recentEvents.setElectionRisk(hazard.name(), risk);
-    }
-
-    /// Run it every {@link ElectionWatch#INTERVAL}.
-    public ElectionWatch newWatch(DiskCondition disk, DataDirectory directory) {
-        return new ElectionWatch(
-                statuses, recentEvents, disk, directory, risk -> setRisk(ElectionPort.Hazard.LINK_OR_DIRECTORY, risk));
+        election.setRejoinsSlowly(isSlow);
     }
 
     public Encryption encryption() {
@@ -213,7 +187,6 @@ public final class Peers {
     public void start() {
         listen();
         onReconfigured(configurations);
-        credentials.start();
     }
 
     /// @throws io.quorate.transport.PortUnavailableException if the election port is in use
@@ -244,7 +217,10 @@ public final class Peers {
     private void listen() {
         List<InetSocketAddress> forElections = listening(PeerAddress::electionPort);
         List<InetSocketAddress> forLearners = listening(PeerAddress::quorumPort);
-        LOG.info("Election address {}, quorum address {} (used while leading)", forElections, forLearners);
+        LOG.info(
+                "Election address {}, quorum address {} (used during elections and while leading)",
+                forElections,
+                forLearners);
         election.listenAt(forElections, advertised());
         quorum.listenAt(forLearners, listeningForObservers());
     }
@@ -295,7 +271,6 @@ public final class Peers {
             return;
         }
         stopped = true;
-        credentials.stop();
         election.close();
         quorum.close();
         scanner.stop();
@@ -311,6 +286,10 @@ public final class Peers {
     }
 
     public void notify(ServerId to, ElectionNotification notification) {
+        if (notification.state() == ServerState.LOOKING && !stopped) {
+            // Before the vote, which may make the others dial this server.
+            quorum.expectLearners(configurations.isVoter(membership.self()));
+        }
         election.notify(to, notification);
     }
 
@@ -320,6 +299,7 @@ public final class Peers {
                 addresses(command.leader(), PeerAddress::quorumPort),
                 command.timeoutMillis(),
                 failure -> quorumFailures.add(command.leader(), failure));
+        quorum.expectLearners(false);
     }
 
     /// Assumes that all followers use the same `observerMasterPort` as this server.
@@ -329,6 +309,7 @@ public final class Peers {
                 addresses(command.master(), ignored -> membership.observerMasterPort()),
                 command.timeoutMillis(),
                 failure -> quorumFailures.add(command.master(), failure));
+        quorum.expectLearners(false);
     }
 
     /// Checks whether the log files hold the txns that a learner has missed.

@@ -47,13 +47,6 @@ public record ProgressFile(Disk disk, Path path) {
         }
     }
 
-    /// Shows how long a flush takes in this directory, and changes nothing.
-    public void sync() throws IOException {
-        try (Disk.Output output = disk.open(path, 0)) {
-            output.sync();
-        }
-    }
-
     /// Durably.
     public void delete() {
         try {

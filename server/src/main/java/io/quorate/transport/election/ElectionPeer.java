@@ -5,7 +5,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.JuteWriter;
@@ -238,12 +237,12 @@ final class ElectionPeer {
         return isConfigured() && pings != null && pings.peerNeedsPatience();
     }
 
-    boolean lacksCredentials() {
-        return isConfigured() && pings != null && pings.peerLacksCredentials();
+    boolean isAtRisk() {
+        return isConfigured() && pings != null && pings.peerIsAtRisk();
     }
 
-    boolean doubtsCredentials() {
-        return isConfigured() && pings != null && pings.peerDoubtsCredentials();
+    boolean answersTrials() {
+        return isConfigured() && pings != null && pings.peerAnswersTrials();
     }
 
     private void onUnanswered() {
@@ -349,11 +348,9 @@ final class ElectionPeer {
 
     private void dial(List<InetSocketAddress> addresses) {
         int limitMillis = port.settings().connectTimeoutMillis();
-        List<PeerDialer.SetupStep> setupSteps =
-                List.of(port.security().encryption()::onDialed, (dialed, ignored) -> sendHello(dialed));
         dialer = new PeerDialer(
                 loop,
-                setupSteps,
+                port.setupSteps(port.settings().self()),
                 PeerDialer.RetryPolicy.ONE,
                 limitMillis,
                 this::onConnected,
@@ -382,13 +379,6 @@ final class ElectionPeer {
                             reason.detail());
             port.disconnected(peer);
         }
-    }
-
-    /// Sends the hello, then authenticates if SASL is enabled.
-    private Future<?> sendHello(Channel dialed) {
-        Future<Void> sent = dialed.writeAndFlush(Unpooled.wrappedBuffer(port.hello()));
-        Future<Channel> authenticated = port.security().sasl().onDialed(dialed);
-        return authenticated == null ? sent : authenticated;
     }
 
     private void onConnected(Channel connected) {

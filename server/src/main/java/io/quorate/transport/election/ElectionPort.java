@@ -1,10 +1,13 @@
 package io.quorate.transport.election;
 
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.util.concurrent.Future;
 import io.quorate.model.HostPort;
+import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ElectionCodec;
 import io.quorate.protocol.peer.ElectionNotification;
@@ -13,6 +16,7 @@ import io.quorate.transport.EventLoops;
 import io.quorate.transport.HostNames;
 import io.quorate.transport.Inbox;
 import io.quorate.transport.LimitedLog;
+import io.quorate.transport.PeerDialer;
 import io.quorate.transport.PeerFailure;
 import io.quorate.transport.PeerFailures;
 import io.quorate.transport.PeerListener;
@@ -24,11 +28,13 @@ import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +77,9 @@ public final class ElectionPort implements AutoCloseable {
     private final PeerFailures failures = PeerFailures.ofElectionPort();
     private int awaitingHello;
     private Event.PatienceChanged patience = new Event.PatienceChanged(false);
-    private final Set<Hazard> hazards = ConcurrentHashMap.newKeySet();
+    private final ElectionTrials trials = new ElectionTrials(this);
+    private volatile Supplier<List<ServerId>> electable = List::of;
+    private volatile boolean rejoinsSlowly;
     private volatile List<PeerListener> listeners = List.of();
     private volatile List<String> advertised = List.of();
     private volatile Predicate<ServerId> expected = ignored -> true;
@@ -170,20 +178,25 @@ public final class ElectionPort implements AutoCloseable {
         return failures;
     }
 
-    /// Why an election would fail at this server, or cost it its clients.
-    public enum Hazard {
-        CREDENTIALS,
-        /// Renewed credentials, which the other servers may or may not accept.
-        RENEWAL,
-        SLOW_REJOIN,
-        LINK_OR_DIRECTORY
+    /// Makes the port try new connections to these servers from time to time.
+    public void tryConnectionsTo(Supplier<List<ServerId>> voters) {
+        electable = voters;
     }
 
-    /// While there is any hazard, the pings ask the other servers to wait for a silent leader.
-    public void setHazard(Hazard hazard, boolean exists) {
-        if (exists ? hazards.add(hazard) : hazards.remove(hazard)) {
-            EventLoops.execute(loop, this::announcePatience);
-        }
+    /// Why such connections fail; empty if they work. The pings then ask the other servers to keep their leader.
+    public Optional<Sentence> risk() {
+        return trials.risk();
+    }
+
+    /// While that is so, the pings ask the other servers to wait for a silent leader.
+    public void setRejoinsSlowly(boolean isSlow) {
+        rejoinsSlowly = isSlow;
+        EventLoops.execute(loop, this::announcePatience);
+    }
+
+    /// @param onResult gets null if the trial has succeeded; called on the event loop
+    void startTrial(ServerId voter, List<InetSocketAddress> addresses, Consumer<@Nullable PeerFailure> onResult) {
+        EventLoops.execute(loop, () -> new TrialConnection(this, voter, onResult).start(loop, addresses));
     }
 
     // ---- on the event loop
@@ -192,6 +205,9 @@ public final class ElectionPort implements AutoCloseable {
         List.copyOf(peers.values()).forEach(ElectionPeer::onTick);
         members.values().forEach(ElectionPort::lookUp);
         failures.review();
+        trials.onTick(electable.get().stream()
+                .filter(voter -> peers.get(voter) instanceof ElectionPeer peer && peer.answersTrials())
+                .collect(Collectors.toMap(voter -> voter, this::addressesOf)));
         reviewPatience();
     }
 
@@ -202,19 +218,18 @@ public final class ElectionPort implements AutoCloseable {
         }
     }
 
-    private void announcePatience() {
+    void announcePatience() {
         List.copyOf(peers.values()).forEach(ElectionPeer::announcePatience);
         reviewPatience();
     }
 
     void reviewPatience() {
-        Stream<ServerId> withoutCredentials = Stream.concat(
-                lacksCredentials() ? Stream.of(settings.self()) : Stream.empty(),
-                peers.values().stream().filter(ElectionPeer::lacksCredentials).map(ElectionPeer::peer));
+        Stream<ServerId> atRisk = Stream.concat(
+                isAtRisk() ? Stream.of(settings.self()) : Stream.empty(),
+                peers.values().stream().filter(ElectionPeer::isAtRisk).map(ElectionPeer::peer));
         var next = new Event.PatienceChanged(
                 needsPatience() || peers.values().stream().anyMatch(ElectionPeer::needsPatience),
-                withoutCredentials.collect(Collectors.toUnmodifiableSet()),
-                doubtsCredentials() || peers.values().stream().anyMatch(ElectionPeer::doubtsCredentials));
+                atRisk.collect(Collectors.toUnmodifiableSet()));
         if (!next.equals(patience)) {
             patience = next;
             inbox.post(next);
@@ -269,6 +284,11 @@ public final class ElectionPort implements AutoCloseable {
     @Nullable
     ElectionPeer onHello(ElectionCodec.Hello from, Channel channel) {
         ServerId peer = from.server();
+        if (peer.equals(TrialConnection.ID)) {
+            failures.remove(addressOf(channel));
+            var _ = channel.writeAndFlush(Unpooled.copyLong(settings.self().value()));
+            return null;
+        }
         if (peer.equals(settings.self())) {
             warnings.log(
                     "{} identifies as server {}, which is this server's id: two servers have the same id",
@@ -353,10 +373,6 @@ public final class ElectionPort implements AutoCloseable {
         return settings;
     }
 
-    PeerSecurity security() {
-        return security;
-    }
-
     Inbox inbox() {
         return inbox;
     }
@@ -365,8 +381,17 @@ public final class ElectionPort implements AutoCloseable {
         return warnings;
     }
 
-    byte[] hello() {
-        return ElectionCodec.writeHello(new ElectionCodec.Hello(settings.self(), advertised));
+    byte[] hello(ServerId id) {
+        return ElectionCodec.writeHello(new ElectionCodec.Hello(id, advertised));
+    }
+
+    /// TLS, the hello with this id, and SASL.
+    List<PeerDialer.SetupStep> setupSteps(ServerId id) {
+        return List.of(security.encryption()::onDialed, (dialed, _) -> {
+            Future<Void> sent = dialed.writeAndFlush(Unpooled.wrappedBuffer(hello(id)));
+            Future<Channel> authenticated = security.sasl().onDialed(dialed);
+            return authenticated == null ? sent : authenticated;
+        });
     }
 
     boolean expects(ServerId peer) {
@@ -374,15 +399,11 @@ public final class ElectionPort implements AutoCloseable {
     }
 
     boolean needsPatience() {
-        return !hazards.isEmpty();
+        return rejoinsSlowly || isAtRisk();
     }
 
-    boolean lacksCredentials() {
-        return hazards.contains(Hazard.CREDENTIALS);
-    }
-
-    boolean doubtsCredentials() {
-        return lacksCredentials() || hazards.contains(Hazard.RENEWAL);
+    boolean isAtRisk() {
+        return risk().isPresent();
     }
 
     boolean isClosed() {

@@ -15,8 +15,10 @@ final class Pings {
 
     private static final int WANTS_REPLY = 1;
     private static final int NEEDS_PATIENCE = 2;
-    private static final int LACKS_CREDENTIALS = 4;
-    private static final int DOUBTS_CREDENTIALS = 8;
+    private static final int IS_AT_RISK = 4;
+
+    /// Release 0.6.0 uses the value 8.
+    private static final int ANSWERS_TRIALS = 16;
 
     private static final long MIN_PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(750);
     private static final long MAX_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -61,12 +63,12 @@ final class Pings {
         return (peerFlags & NEEDS_PATIENCE) != 0;
     }
 
-    boolean peerLacksCredentials() {
-        return (peerFlags & LACKS_CREDENTIALS) != 0;
+    boolean peerIsAtRisk() {
+        return (peerFlags & IS_AT_RISK) != 0;
     }
 
-    boolean peerDoubtsCredentials() {
-        return (peerFlags & DOUBTS_CREDENTIALS) != 0;
+    boolean peerAnswersTrials() {
+        return (peerFlags & ANSWERS_TRIALS) != 0;
     }
 
     void announcePatience() {
@@ -114,8 +116,8 @@ final class Pings {
                     .writeInt(FRAME_BYTES)
                     .writeByte(flags
                             | (port.needsPatience() ? NEEDS_PATIENCE : 0)
-                            | (port.lacksCredentials() ? LACKS_CREDENTIALS : 0)
-                            | (port.doubtsCredentials() ? DOUBTS_CREDENTIALS : 0)));
+                            | (port.isAtRisk() ? IS_AT_RISK : 0)
+                            | ANSWERS_TRIALS));
         }
     }
 

@@ -43,6 +43,9 @@ public final class QuorumPort implements AutoCloseable {
 
     private static final long SNAPSHOT_KEPT_MINUTES = 3;
 
+    /// Longer than a name's lookup takes before its last address is used.
+    private static final long BIND_MILLIS = 100;
+
     private final QuorumSettings settings;
     private final PeerSecurity security;
     private final Inbox inbox;
@@ -54,6 +57,7 @@ public final class QuorumPort implements AutoCloseable {
     private final LearnerTimes learnerTimes = new LearnerTimes();
     private final AtomicLong lastAccepted = new AtomicLong();
     private final List<Link> pendingLinks = new ArrayList<>();
+    private final ParkedConnections parked = new ParkedConnections();
 
     private final LimitedLog warnings = LimitedLog.ofWarnings(LOG);
     private final PeerFailures refusals = PeerFailures.ofQuorumPort();
@@ -66,6 +70,7 @@ public final class QuorumPort implements AutoCloseable {
     private volatile boolean readingPaused;
 
     private volatile Accepting accepting = Accepting.NOTHING;
+    private volatile boolean expectsLearners;
     private volatile List<PeerListener> listeners = List.of();
 
     private enum Accepting {
@@ -182,6 +187,23 @@ public final class QuorumPort implements AutoCloseable {
     /// use, the bind is retried until it succeeds or the port is closed.
     public void acceptLearners(boolean wanted) {
         accept(wanted ? Accepting.LEARNERS : Accepting.NOTHING);
+        if (wanted) {
+            EventLoops.execute(loop, () -> parked.release(this::admit));
+        }
+    }
+
+    /// While this server may win an election, the port for learners is open, and their connections wait for
+    /// {@link #acceptLearners}. A follower closes it: on one host, the members may share the port.
+    public void expectLearners(boolean wanted) {
+        if (wanted != expectsLearners) {
+            expectsLearners = wanted;
+            listen(accepting);
+            if (wanted) {
+                listeners.forEach(listener -> listener.awaitFirstAttempt(BIND_MILLIS));
+            } else {
+                EventLoops.execute(loop, parked::close);
+            }
+        }
     }
 
     /// Like {@link #acceptLearners}, for the port on which a follower serves observers.
@@ -207,7 +229,7 @@ public final class QuorumPort implements AutoCloseable {
     private void listen(Accepting wanted) {
         accepting = wanted;
         List<InetSocketAddress> addresses = switch (wanted) {
-            case NOTHING -> List.of();
+            case NOTHING -> expectsLearners ? learnerAddresses : List.of();
             case LEARNERS -> learnerAddresses;
             case OBSERVERS -> observerAddresses;
         };
@@ -259,6 +281,10 @@ public final class QuorumPort implements AutoCloseable {
     }
 
     private void admit(SocketChannel channel) {
+        if (expectsLearners && accepting == Accepting.NOTHING) {
+            parked.add(channel);
+            return;
+        }
         Link link = new Link(this, new LinkId(lastAccepted.incrementAndGet()), loop, false);
         links.put(link.id(), link);
         // Register first, then check. Closing the port uses the opposite order, so no link is missed.
@@ -280,6 +306,7 @@ public final class QuorumPort implements AutoCloseable {
     /// Drops all links, and returns once no more connections are accepted.
     @Override
     public void close() {
+        expectLearners(false);
         accept(Accepting.NOTHING);
         links.values().forEach(link -> EventLoops.execute(loop, link::close));
     }

@@ -76,26 +76,12 @@ public record PeerAuthentication(
                 : new ClientExchange(login, Service.PEERS, "");
     }
 
-    public boolean usesKerberos() {
+    private boolean usesKerberos() {
         return needsTickets() || (serverLogin != null && serverLogin.principal() != null);
-    }
-
-    /// Why this server could not accept a login now; null if it could. Reads files.
-    public @Nullable String keytabProblem() {
-        return serverLogin == null || serverLogin.hasKeys()
-                ? null
-                : "its keytab is missing or unreadable, or has no key of " + serverLogin.principal();
     }
 
     public boolean needsTickets() {
         return clientLogin != null && clientLogin.principal() != null;
-    }
-
-    /// Blocks while it asks the KDC, unless the login already has a valid ticket for that server.
-    public void fetchTicket(String host) throws SaslException {
-        try (var exchange = exchangeWith(host)) {
-            var _ = exchange.initialToken();
-        }
     }
 
     /// Whether the login on a dialed connection waits for the KDC.

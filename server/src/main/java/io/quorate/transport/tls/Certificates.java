@@ -43,11 +43,6 @@ public final class Certificates {
     private final boolean mayBeStaged;
     private volatile TlsContexts current;
 
-    /// The last stores that the peers can be assumed to accept.
-    private volatile TlsContexts accepted;
-
-    private volatile @Nullable String doubt;
-
     /// Why the files are not in use, as of the last check; null if they are.
     private volatile @Nullable String refusal;
 
@@ -70,7 +65,6 @@ public final class Certificates {
         this.settings = settings;
         lastRead = read(settings);
         current = new TlsContexts(settings, lastRead);
-        accepted = current;
         String validityProblem = current.validityProblem(Instant.now());
         if (validityProblem != null) {
             // Other ports still work, and a renewal needs no restart.
@@ -118,22 +112,6 @@ public final class Certificates {
         return current.expiries(now);
     }
 
-    /// Why a peer with the same trust store would reject the certificates; null if it would not. Takes a handshake.
-    public @Nullable String trustProblem() {
-        return current.trustProblem();
-    }
-
-    /// Why peers may reject the last renewal, which open connections do not show; null if nothing suggests that.
-    public @Nullable String doubt() {
-        return doubt;
-    }
-
-    /// New connections have worked, which ends the doubt.
-    public void onAccepted() {
-        accepted = current;
-        doubt = null;
-    }
-
     /// Puts the files into use, even if peers may reject them. Blocks for some seconds at most.
     ///
     /// @return whether they differ from those that were in use
@@ -152,11 +130,6 @@ public final class Certificates {
             throw new UnusableKeysException(problem);
         }
         return !current.contents().equals(before);
-    }
-
-    /// Changes when other stores come into use.
-    public Object version() {
-        return current;
     }
 
     /// Why a peer that expects `host` would reject the certificate in one of the key stores; null if it matches.
@@ -256,8 +229,6 @@ public final class Certificates {
                 .filter(content -> !content.equals(current.contents().get(content.file())))
                 .map(content -> content.file().toString())
                 .collect(Collectors.joining(", "));
-        doubt = dials ? renewed.doubtAfter(accepted) : null;
-        accepted = doubt == null ? renewed : accepted;
         current = renewed;
         refusal = null;
         LOG.info("Reloaded {}; new connections use it", changed);

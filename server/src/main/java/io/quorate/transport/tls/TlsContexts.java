@@ -122,12 +122,6 @@ final class TlsContexts {
         return expiries;
     }
 
-    /// Why a peer with the same trust store would reject these certificates; null if it would not.
-    @Nullable
-    String trustProblem() {
-        return trustProblem(accepting, connecting);
-    }
-
     /// Why peers that accept the `former` stores may reject these, or be rejected; null if nothing suggests that.
     @Nullable
     String doubtAfter(TlsContexts former) {
@@ -138,7 +132,7 @@ final class TlsContexts {
         }
         String problem = trustProblem(accepting, former.connecting);
         problem = problem == null ? trustProblem(former.accepting, connecting) : problem;
-        return problem == null || former.trustProblem() != null
+        return problem == null || trustProblem(former.accepting, former.connecting) != null
                 ? null
                 : "its new stores do not fit the former ones (" + problem + ")";
     }

@@ -81,7 +81,7 @@ final class ConfigReloadTest {
 
     @Test
     void switchingFailoverOnOrOffNeedsARestart() throws Exception {
-        ConfigReload revision = revision("maxClientHoldMillis=0", "leaderTimeoutMillis=0");
+        ConfigReload revision = revision("maxClientHoldMillis=0", "leaderTimeoutMillis=800");
         assertThat(revision.changed()).isEmpty();
         assertThat(revision.needRestart()).containsExactly("leaderTimeoutMillis", "maxClientHoldMillis");
     }

@@ -129,7 +129,7 @@ final class ElectionPortTest {
         InetSocketAddress second = new InetSocketAddress(Loopback.second(), 0);
         ElectionPort both = opened.add(RawPeer.port(2, mailbox, Loopback.ANY_PORT, second));
         both.awaitBound();
-        ElectionCodec.Hello hello = ElectionCodec.readHello(both.hello());
+        ElectionCodec.Hello hello = ElectionCodec.readHello(both.hello(new ServerId(2)));
         assertThat(hello.addresses()).hasSize(2).element(1).asString().startsWith("127.0.0.2:");
         for (String address : hello.addresses()) {
             int colon = address.lastIndexOf(':');

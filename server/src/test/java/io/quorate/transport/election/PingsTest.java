@@ -12,6 +12,7 @@ import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.PeerCapabilities;
 import io.quorate.replica.Event;
 import io.quorate.transport.Mailbox;
+import io.quorate.transport.PeerFailure;
 import io.quorate.transport.PeerFailures;
 import io.quorate.transport.RawPeer;
 import java.net.InetSocketAddress;
@@ -19,9 +20,12 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -112,27 +116,56 @@ final class PingsTest {
         Eventually.holds("server 1 has answered", () -> failures.current().isEmpty());
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void bothServersLearnWhoseCredentialsFail(boolean isCertain) throws Exception {
-        one.port.setHazard(isCertain ? ElectionPort.Hazard.CREDENTIALS : ElectionPort.Hazard.RENEWAL, true);
+    /// @return null if it has succeeded
+    private @Nullable PeerFailure trial(Side from, ServerId expected, Side reached) throws Exception {
+        var result = new CompletableFuture<@Nullable PeerFailure>();
+        from.port.startTrial(expected, List.of(Loopback.at(reached.firewall.port())), result::complete);
+        return result.get();
+    }
+
+    @Test
+    void aTrialReplacesNoConnection() throws Exception {
+        assertThat(trial(one, TWO, two)).isNull();
+        assertThat(trial(two, ONE, one)).isNull();
+        int connections = one.firewall.acceptedCount() + two.firewall.acceptedCount();
+
         two.vote(one, 7);
+
+        one.awaitVote(7);
+        assertThat(one.firewall.acceptedCount() + two.firewall.acceptedCount()).isEqualTo(connections);
+    }
+
+    @Test
+    void aTrialNeedsTheAnswerOfTheRightServer() throws Exception {
+        assertThat(trial(one, new ServerId(3), two))
+                .extracting(PeerFailure::detail)
+                .isEqualTo("another server has its address");
+
+        two.firewall.disconnect();
+
+        assertThat(trial(one, TWO, two)).isNotNull();
+    }
+
+    @Test
+    @Tag("long")
+    void bothServersLearnWhoseTrialsFail() throws Exception {
+        one.port.tryConnectionsTo(() -> List.of(TWO));
+        two.firewall.stall();
+
+        Eventually.holds("a trial has failed twice", () -> one.port.risk().isPresent());
+        two.firewall.heal();
 
         for (Side side : List.of(one, two)) {
             assertThat(side.inbox.nextOf(Event.PatienceChanged.class))
-                    .isEqualTo(new Event.PatienceChanged(true, isCertain ? Set.of(new ServerId(1)) : Set.of(), true));
+                    .isEqualTo(new Event.PatienceChanged(true, Set.of(ONE)));
         }
+        Eventually.holds("a trial has succeeded", () -> one.port.risk().isEmpty());
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void bothServersLearnThatOneNeedsPatience(boolean isSlow) throws Exception {
+    @Test
+    void bothServersLearnThatOneNeedsPatience() throws Exception {
         for (boolean lacks : List.of(true, false)) {
-            if (isSlow) {
-                one.port.setHazard(ElectionPort.Hazard.SLOW_REJOIN, lacks);
-            } else {
-                one.port.setHazard(ElectionPort.Hazard.CREDENTIALS, lacks);
-            }
+            one.port.setRejoinsSlowly(lacks);
             two.vote(one, 7);
 
             for (Side side : List.of(one, two)) {

@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -196,6 +197,49 @@ final class QuorumPortTest extends QuorumPortFixture {
         }
         Eventually.holds("the port is open", () -> patient.learnersPort().isPresent());
         connect(DIALED, address);
+    }
+
+    @Test
+    void aLearnerThatIsFasterThanTheWinnerKeepsItsConnection() throws Exception {
+        InetSocketAddress address = Loopback.vacant();
+        QuorumPort winner = port(leaders, address);
+        winner.expectLearners(true);
+        learner.dial(DIALED, List.of(address), Loopback.TIMEOUT_MILLIS);
+        learners.next(Event.LeaderConnected.class);
+        var info = new PeerMessage.LearnerInfo(false, 0, new ServerId(1), 0x10000, 0);
+        learner.send(DIALED, info);
+        learner.flush();
+
+        winner.acceptLearners(true);
+
+        leaders.next(Event.LearnerConnected.class);
+        assertThat(leaders.next(Event.FromLearner.class).message()).isEqualTo(info);
+    }
+
+    @Test
+    void aServerThatFollowsDropsWaitingLearnersAndReleasesThePort() throws Exception {
+        InetSocketAddress address = Loopback.vacant();
+        QuorumPort loser = port(leaders, address);
+        loser.expectLearners(true);
+        learner.dial(DIALED, List.of(address), Loopback.TIMEOUT_MILLIS);
+        learners.next(Event.LeaderConnected.class);
+
+        loser.expectLearners(false);
+
+        assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(DIALED);
+        opened.add(new ServerSocket(address.getPort(), 1, address.getAddress()));
+    }
+
+    @Test
+    @Tag("long")
+    void aLearnerDoesNotWaitLongForAServerThatKeepsLooking() throws Exception {
+        InetSocketAddress address = Loopback.vacant();
+        port(leaders, address).expectLearners(true);
+
+        learner.dial(DIALED, List.of(address), Loopback.TIMEOUT_MILLIS);
+
+        learners.next(Event.LeaderConnected.class);
+        assertThat(learners.next(Event.LinkLost.class).link()).isEqualTo(DIALED);
     }
 
     @Test

@@ -51,7 +51,7 @@ final class ProxyConnection {
         this.selector = selector;
         interceptor = proxy.interceptors.get();
         attemptsLeft = proxy.retriesTarget ? CONNECT_ATTEMPTS : 1;
-        connectAtNanos = nowNanos;
+        connectAtNanos = proxy.dropsNew ? NEVER : nowNanos;
         // The TCP handshake: the target can send after half a round trip, the client after a full one.
         client = new Side(Direction.TO_TARGET, accepted, nowNanos + 2 * proxy.delayNanos);
         target = new Side(Direction.TO_CLIENT, SocketChannel.open(), nowNanos + proxy.delayNanos);
@@ -122,13 +122,15 @@ final class ProxyConnection {
             target.key.interestOps(connected ? 0 : SelectionKey.OP_CONNECT);
             return connected;
         } catch (IOException e) {
-            if (--attemptsLeft == 0) {
+            boolean isLast = --attemptsLeft == 0;
+            if (isLast && !proxy.hidesRefusals) {
                 throw e;
             }
+            proxy.hiddenRefusals += isLast ? 1 : 0;
             // The failure has closed the channel.
             target.channel = SocketChannel.open();
             target.key = register(target.channel);
-            connectAtNanos = nowNanos + RETRY_NANOS;
+            connectAtNanos = isLast ? NEVER : nowNanos + RETRY_NANOS;
             return false;
         }
     }

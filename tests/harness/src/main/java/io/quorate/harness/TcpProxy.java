@@ -59,6 +59,9 @@ public final class TcpProxy implements AutoCloseable {
     boolean smallBuffers;
     boolean rejecting;
     boolean retriesTarget;
+    boolean hidesRefusals;
+    boolean dropsNew;
+    int hiddenRefusals;
     int acceptedCount;
 
     private TcpProxy(
@@ -143,6 +146,24 @@ public final class TcpProxy implements AutoCloseable {
         loop.update(() -> retriesTarget = false);
     }
 
+    /// From now on, keeps an accepted connection open and silent if the target refuses the first attempt.
+    public void hideRefusals() {
+        disableRetries();
+        loop.update(() -> hidesRefusals = true);
+    }
+
+    /// The number of connections that {@link #hideRefusals} has kept open.
+    public int hiddenRefusals() {
+        synchronized (loop) {
+            return hiddenRefusals;
+        }
+    }
+
+    /// Until {@link #heal}, new connections never reach the target, as with a full firewall table. Open ones work.
+    public void dropNewConnections() {
+        loop.update(() -> dropsNew = true);
+    }
+
     /// Holds back all bytes in one direction until {@link #heal}, like a network that drops every packet: nothing is
     /// reset, and the bytes arrive afterwards. New connections are accepted, but do not reach the target.
     public void stall(Direction direction) {
@@ -188,6 +209,7 @@ public final class TcpProxy implements AutoCloseable {
         loop.update(() -> {
             stalled.clear();
             rejecting = false;
+            dropsNew = false;
             delayNanos = 0;
             bytesPerSecond = 0;
             smallBuffers = false;

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -96,8 +95,7 @@ public final class HandOver {
     /// Hands over if there is a reason and a successor. Call with every heartbeat.
     public void check(boolean isEpochEnding) {
         // A handover makes this server's clients wait for its disk, so it comes only before all clients would.
-        boolean watchesDisk =
-                settings.failover().detectsSilence() && disk.isFarBehind() && !leaderTimeout.doubtsCredentials();
+        boolean watchesDisk = settings.failover().isOn() && disk.isFarBehind();
         if (isEpochEnding) {
             start(null, Sentence.of("the zxids of its epoch are running out"));
         } else if (watchesDisk && diskLag.isStalled()) {
@@ -112,24 +110,23 @@ public final class HandOver {
         if (proposals.isClosed() || membership.configurations().isChanging()) {
             return "a reconfiguration or a restore is in progress";
         }
-        Set<ServerId> excluded = leaderTimeout.withoutCredentials();
+        if (!leaderTimeout.atRisk().isEmpty()) {
+            return "new connections would fail for the servers %s; repair the cause that their logs name"
+                    .formatted(new TreeSet<>(leaderTimeout.atRisk()));
+        }
         List<ServerId> voters = readyFollowers();
-        voters.removeAll(excluded);
         ServerId chosen = wanted != null
                 ? wanted
                 : voters.stream()
                         .filter(membership.config()::mayLead)
                         .findFirst()
                         .orElse(null);
-        if (!disk.isTooSlowToLead() && !excluded.contains(settings.self())) {
+        if (!disk.isTooSlowToLead()) {
             voters.add(settings.self());
         }
         // ZooKeeper's servers follow the successor only when a quorum already does.
-        if (chosen == null || excluded.contains(chosen) || !membership.config().isQuorum(voters)) {
-            return excluded.isEmpty()
-                    ? "too few servers are in sync and support a handover"
-                    : "new connections would fail for the servers %s; repair the certificates or logins that their logs name"
-                            .formatted(new TreeSet<>(excluded));
+        if (chosen == null || !membership.config().isQuorum(voters)) {
+            return "too few servers are in sync and support a handover";
         }
         outbox.explain(Sentence.of("hands over the leadership to %s: %s", chosen, reason));
         for (Learner learner : learners) {

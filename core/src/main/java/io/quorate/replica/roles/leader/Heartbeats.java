@@ -18,7 +18,6 @@ import io.quorate.replica.liveness.Silence;
 import io.quorate.replica.membership.Membership;
 import io.quorate.replica.membership.Oracle;
 import io.quorate.replica.step.ReplicaClock;
-import io.quorate.replica.synchronization.ConnectedLearners;
 import io.quorate.replica.synchronization.Learner;
 import io.quorate.zab.timer.Timeout;
 import io.quorate.zab.timer.Timer;
@@ -28,8 +27,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Pings the learners that support failover several times per `leaderTimeoutMillis`, and notices as quickly when
-/// the leader has lost its quorum. For ZooKeeper's servers, only {@link ConnectedLearners} and `syncLimit` apply.
+/// Pings the learners that support failover several times per second. With `leaderTimeoutMillis`, it notices as quickly
+/// when the leader has lost its quorum. Otherwise, and for ZooKeeper's servers, only `syncLimit` applies.
 public final class Heartbeats {
     private final Settings settings;
     private final History history;
@@ -73,7 +72,7 @@ public final class Heartbeats {
         learners = proposals.learners();
         withoutQuorum =
                 new Silence(listening, leaderTimeout, settings.failover().leaderTimeoutNanos());
-        boolean fast = settings.failover().detectsSilence() && !settings.standalone();
+        boolean fast = settings.failover().isOn() && !settings.standalone();
         intervalNanos = fast ? Math.min(settings.failover().heartbeatNanos(), halfTickNanos()) : halfTickNanos();
     }
 
@@ -92,7 +91,7 @@ public final class Heartbeats {
 
     /// The learner has been sent UPTODATE.
     public void onUpToDate(Learner learner) {
-        if (learner.takesPartInFailover() && settings.failover().detectsSilence()) {
+        if (learner.takesPartInFailover() && settings.failover().isOn()) {
             learner.startHeartbeats(
                     new Silence(listening, leaderTimeout, settings.failover().leaderTimeoutNanos()));
         }

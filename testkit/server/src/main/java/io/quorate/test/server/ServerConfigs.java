@@ -34,7 +34,7 @@ final class ServerConfigs {
     private static final String HOLD_KEY = "maxClientHoldMillis";
 
     /// Tests check what applications do when an election disconnects them, so that is the default.
-    private static final Map<String, String> ZOOKEEPER_FAILOVER = Map.of(HOLD_KEY, "0", "leaderTimeoutMillis", "0");
+    private static final Map<String, String> ZOOKEEPER_FAILOVER = Map.of(HOLD_KEY, "0");
 
     /// The configuration requires quorum and election ports, but they are never opened.
     private static final int QUORUM_PORTS_FROM = 2887;

@@ -83,13 +83,14 @@ final class HangingDiskTest extends OnTestbed {
     }
 
     /// The leader's disk needs several times `syncLimit` for what the followers commit, and its heap
-    /// would not hold all of it. `leaderTimeoutMillis=0` keeps it from handing over.
+    /// would not hold all of it. ZooKeeper's failover keeps it from handing over.
     @Test
     @Tag("long")
     void aLeaderWhoseDiskIsSlowSlowsWritesDownAndGoesOnLeading() throws Exception {
         Ensemble ensemble = testbed.ensemble(3, SETTINGS);
         Member leader = ensemble.member(3);
         leader.configure("leaderTimeoutMillis=0");
+        leader.configure("maxClientHoldMillis=0");
         HangingDisk disk = testbed.closing(new HangingDisk(leader));
         ensemble.startLedBy(3);
         StockClient writer = testbed.connect(ensemble.member(1));

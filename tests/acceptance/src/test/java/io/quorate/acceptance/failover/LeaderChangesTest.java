@@ -25,6 +25,12 @@ final class LeaderChangesTest extends OnTestbed {
         survive(List.of(STOP, KILL, HANDOVER, FREEZE, PARTITION), Map.of());
     }
 
+    @Test
+    @Tag("long")
+    void clientsWaitUntilSyncLimitForASilentLeader() throws Exception {
+        survive(List.of(FREEZE, PARTITION), Map.of("syncLimit", "5", "leaderTimeoutMillis", "0"));
+    }
+
     /// The handovers that prepare these changes come on top.
     @Test
     @Tag("long")

@@ -18,6 +18,7 @@ interface Load extends AutoCloseable {
                 "maxClientHoldMillis", Integer.toString(SESSION_MILLIS),
                 "initLimit", "300",
                 "syncLimit", "300",
+                "leaderTimeoutMillis", "800",
                 "admin.enableServer", "true"));
         settings.putAll(more);
         return settings;

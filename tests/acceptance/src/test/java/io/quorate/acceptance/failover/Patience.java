@@ -11,6 +11,10 @@ import java.util.List;
 public final class Patience {
     private Patience() {}
 
+    public static void awaitFailedTrial(Member member) {
+        awaitWarning(member, "could not connect to a new leader");
+    }
+
     public static void awaitWarning(Member member, String text) {
         Eventually.holds(
                 "the log has: " + text,

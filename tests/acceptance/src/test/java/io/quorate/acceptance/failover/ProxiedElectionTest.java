@@ -40,6 +40,26 @@ final class ProxiedElectionTest extends OnTestbed {
         }
     }
 
+    /// A follower whose dial is refused would wait in vain.
+    @Test
+    void theWinnerListensBeforeItsFollowerDials() throws Exception {
+        ensemble.proxies().hideRefusals();
+        follower.start();
+        leader.start();
+        ensemble.awaitServing();
+        for (int i = 0; i < 3; i++) {
+            leader.kill();
+            leader.start();
+            ensemble.awaitServing();
+            StockClient.createThrough(follower, "/after-crash-" + i);
+        }
+
+        assertThat(ensemble.proxies().toQuorumPort(follower, leader).hiddenRefusals())
+                .isZero();
+        assertThat(ensemble.proxies().toQuorumPort(leader, follower).hiddenRefusals())
+                .isZero();
+    }
+
     /// The proxy behaves as if the leader were slow to open its quorum port.
     @Test
     void aFollowerRetriesAndTheLeaderStepsDownWhenItsFollowerGivesUp() throws Exception {

@@ -131,6 +131,16 @@ public final class EnsembleProxies implements AutoCloseable {
         all().forEach(TcpProxy::disableRetries);
     }
 
+    /// See {@link TcpProxy#hideRefusals}.
+    public void hideRefusals() {
+        all().forEach(TcpProxy::hideRefusals);
+    }
+
+    /// See {@link TcpProxy#dropNewConnections}.
+    public void dropNewConnections(Member a, Member b) {
+        between(a, b).forEach(TcpProxy::dropNewConnections);
+    }
+
     /// Holds back everything that `from` sends to `to`, whichever of them opened the connection.
     public void stall(Member from, Member to) {
         route(from, to).both().forEach(proxy -> proxy.stall(TcpProxy.Direction.TO_TARGET));

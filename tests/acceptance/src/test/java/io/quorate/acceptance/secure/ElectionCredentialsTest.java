@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
+import io.quorate.acceptance.failover.Patience;
 import io.quorate.acceptance.harness.Ensemble;
 import io.quorate.acceptance.harness.Http;
 import io.quorate.acceptance.harness.Member;
@@ -38,8 +39,14 @@ final class ElectionCredentialsTest extends OnTestbed {
         ensemble.members().forEach(member -> awaitWarning(member, text));
     }
 
+    /// Otherwise no pause would cause an election.
+    private static void electEarly(Ensemble ensemble) {
+        ensemble.members().forEach(member -> member.configure("leaderTimeoutMillis=800"));
+    }
+
     private Ensemble withTls(Authority authority, Map<String, String> settings) throws Exception {
         Ensemble ensemble = testbed.ensemble(3, QUORATE, settings).asProcesses();
+        electEarly(ensemble);
         for (Member member : ensemble.members()) {
             NamedPeers.useTls(member, authority.issue("CN=server"), authority);
         }
@@ -70,6 +77,7 @@ final class ElectionCredentialsTest extends OnTestbed {
         Ensemble ensemble = withTls(authority, Map.of("admin.enableServer", "true"));
         Member leader = ensemble.start().leader();
         letExpire(ensemble.members(), authority);
+        ensemble.members().forEach(Patience::awaitFailedTrial);
         assertAPauseCausesNoElection(ensemble);
         assertThat(NamedPeers.warnings(leader, "could not connect to a new leader"))
                 .hasSize(1);
@@ -83,6 +91,7 @@ final class ElectionCredentialsTest extends OnTestbed {
         Member leader = ensemble.start().leader();
         Member renewed = ensemble.followers().getFirst();
         letExpire(ensemble.allExcept(renewed), authority);
+        Patience.awaitFailedTrial(leader);
 
         assertThat(moveLeader(renewed, renewed)).contains("new connections would fail");
 
@@ -106,7 +115,6 @@ final class ElectionCredentialsTest extends OnTestbed {
         for (Member member : ensemble.running()) {
             NamedPeers.useTls(member, next.issue("CN=server"), next);
         }
-        ensemble.running().forEach(member -> awaitWarning(member, "do not fit the former ones"));
 
         stranger.start();
 
@@ -118,6 +126,7 @@ final class ElectionCredentialsTest extends OnTestbed {
     void withoutTheOcspResponderAShortPauseCausesNoElection() throws Exception {
         Ensemble ensemble =
                 testbed.ensemble(3, QUORATE, Map.of("ssl.quorum.ocsp", "true")).asProcesses();
+        electEarly(ensemble);
         var authority = new Authority("authority");
         try (var responder = new OcspResponder(authority)) {
             for (Member member : ensemble.members()) {
@@ -126,12 +135,12 @@ final class ElectionCredentialsTest extends OnTestbed {
             Member leader = ensemble.start().leader();
             Eventually.stays(
                     "a working responder causes no warning",
-                    Duration.ofSeconds(5),
+                    Duration.ofSeconds(15),
                     () -> NamedPeers.warnings(leader, "could not connect to a new leader")
                             .isEmpty());
         }
 
-        awaitWarnings(ensemble, "could not connect to a new leader");
+        ensemble.members().forEach(Patience::awaitFailedTrial);
         assertAPauseCausesNoElection(ensemble);
     }
 
@@ -153,20 +162,20 @@ final class ElectionCredentialsTest extends OnTestbed {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"no longer names", "do not fit the former ones"})
-    void afterADoubtfulRenewalAShortPauseCausesNoElection(String warning) throws Exception {
+    @ValueSource(booleans = {false, true})
+    void afterAWrongRenewalAShortPauseCausesNoElection(boolean losesItsName) throws Exception {
         var authority = new Authority("authority");
         Ensemble ensemble = withTls(authority, Map.of("sslQuorumReloadCertFiles", "true"));
         ensemble.start();
         Member follower = ensemble.followers().getFirst();
 
-        if (warning.endsWith("names")) {
+        if (losesItsName) {
             Authority.write(withName("zk1", authority), NamedPeers.keyStore(follower));
         } else {
             var other = new Authority("other");
             NamedPeers.useTls(follower, other.issue("CN=server"), other);
         }
-        awaitWarning(follower, warning);
+        Patience.awaitFailedTrial(ensemble.leader());
 
         assertAPauseCausesNoElection(ensemble);
     }
@@ -239,7 +248,7 @@ final class ElectionCredentialsTest extends OnTestbed {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aWinnerWithTheWrongNameLetsTheOthersElect(boolean isRestored) throws Exception {
-        Ensemble ensemble = testbed.ensemble(3, QUORATE, isRestored ? Map.of() : Map.of("leaderTimeoutMillis", "0"))
+        Ensemble ensemble = testbed.ensemble(3, QUORATE, isRestored ? Map.of() : Map.of("maxClientHoldMillis", "0"))
                 .asProcesses();
         if (isRestored) {
             Path backup = testbed.directory().resolve("backup");
@@ -273,10 +282,11 @@ final class ElectionCredentialsTest extends OnTestbed {
         Kdc kdc = testbed.closing(Kdc.start(testbed.directory().resolve("kdc")));
         peers.useKerberos(kdc);
         peers.setHost(NamedPeers.CANONICAL);
+        electEarly(peers.ensemble());
         Ensemble ensemble = peers.ensemble().start();
 
         Files.delete(kdc.keytabOf("zkquorum/" + NamedPeers.CANONICAL));
-        awaitWarnings(ensemble, "its keytab is missing");
+        ensemble.members().forEach(Patience::awaitFailedTrial);
 
         assertAPauseCausesNoElection(ensemble);
     }

@@ -52,9 +52,9 @@ public final class BadDays {
     static Plan of(long seed, int servers, RandomGenerator random) {
         EnsembleSettings.Builder settings = new EnsembleSettings.Builder();
         settings.servers = servers;
-        settings.failover = FailoverSettings.DEFAULT;
         settings.guards = new GuardSettings(true, 0);
         settings.latencyMicros = random.nextBoolean() ? 300 : 10_000;
+        settings.failover = random.nextInt(3) == 0 ? FailoverSettings.DEFAULT : FailoverSettings.EARLY_ELECTIONS;
         if (seed % BUSY_DAY_SEEDS == 0) {
             return busyDay(seed, settings, random);
         }

@@ -209,11 +209,11 @@ public final class StormGenerator {
         return handOver == 0 ? EpochLimits.DEFAULT : new EpochLimits(handOver, handOver + random.nextInt(50));
     }
 
-    /// The times are in tenths of a tick. With a tick of two seconds, 25 and 4 give the defaults. The leader's timeout
+    /// The times are in tenths of a tick. With a tick of two seconds, 50 and 0 give the defaults. The leader's timeout
     /// is always shorter than `syncLimit`.
     private static FailoverSettings failover(RandomGenerator random, int tickMillis) {
         int holdTenths = pick(random, 0, 5, 25, 25, 25, 100, 100, 100);
-        int timeoutTenths = pick(random, 0, 4, 4, 10, 10, 15, 15, 15);
+        int timeoutTenths = pick(random, 0, 4, 4, 10, 10, 15, 0, 0);
         return new FailoverSettings(holdTenths * tickMillis / 10, timeoutTenths * tickMillis / 10);
     }
 

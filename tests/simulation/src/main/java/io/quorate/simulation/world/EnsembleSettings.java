@@ -68,7 +68,7 @@ public record EnsembleSettings(
 
     /// Whether Quorate's leaders confirm sessions, and log their moves.
     public boolean confirmsSessions() {
-        return !standalone() && (failover.holdsClients() || failover.detectsSilence());
+        return !standalone() && failover.isOn();
     }
 
     /// Whether a quorum confirms each read.

@@ -150,7 +150,7 @@ final class Scenario {
 
     /// An ensemble that holds clients and detects silence, as a real one does by default.
     static Scenario withFailover(int servers, Consumer<EnsembleSettings.Builder> changes) {
-        return of(servers, changes.andThen(settings -> settings.failover = FailoverSettings.DEFAULT));
+        return of(servers, changes.andThen(settings -> settings.failover = FailoverSettings.EARLY_ELECTIONS));
     }
 
     /// A reconfigurable mixed ensemble without checkers. Only the models check their own limits.

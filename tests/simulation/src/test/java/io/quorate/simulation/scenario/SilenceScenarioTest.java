@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// I-SILENCE with the default settings: a silent leader is replaced quickly, and nothing else causes an election.
 final class SilenceScenarioTest {
-    private static final int TIMEOUT_MILLIS = FailoverSettings.DEFAULT.leaderTimeoutMillis();
+    private static final int TIMEOUT_MILLIS = FailoverSettings.EARLY_ELECTIONS.leaderTimeoutMillis();
 
     private static Scenario ensemble(int servers, int syncLimitTicks) {
         Scenario scenario = Scenario.withFailover(servers, settings -> settings.syncLimitTicks = syncLimitTicks)

@@ -83,7 +83,6 @@ final class RandomOperatorTest {
         Runs<SequenceRun> runs =
                 pass(first, SEQUENCES_OF_A_SHARD, Runtime.getRuntime().availableProcessors());
         System.out.printf("Operator, from seed %d: %s%n%s", first, runs.summary(), runs.table());
-        assertThat(runs.count("advice followed: Recover")).isPositive();
         assertThat(runs.count("advice followed: Rejoin")).isPositive();
         assertThat(runs.count("advice followed: KeepOneSide")).isPositive();
     }

@@ -55,8 +55,9 @@ public final class Rollbacks {
     }
 
     void onSynchronized() {
+        ServerId leader = election.leader();
         hasRefusedTruncation = false;
-        if (heals && election.leader() instanceof ServerId leader) {
+        if (heals && leader != null) {
             marks.onSynchronized(leader, clock.wallMillis());
             if (!isEnabled) {
                 outbox.emit(new Effect.Progressed(marks.toSaveAsStandalone()));

@@ -206,7 +206,7 @@ public final class ElectionPort implements AutoCloseable {
         members.values().forEach(ElectionPort::lookUp);
         failures.review();
         trials.onTick(electable.get().stream()
-                .filter(voter -> peers.get(voter) instanceof ElectionPeer peer && peer.answersTrials())
+                .filter(voter -> peers.containsKey(voter) && peerOf(voter).answersTrials())
                 .collect(Collectors.toMap(voter -> voter, this::addressesOf)));
         reviewPatience();
     }

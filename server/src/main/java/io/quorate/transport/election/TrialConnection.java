@@ -34,13 +34,7 @@ final class TrialConnection extends ByteToMessageDecoder {
 
     void start(EventLoop loop, List<InetSocketAddress> addresses) {
         int limitMillis = port.settings().connectTimeoutMillis();
-        new PeerDialer(
-                        loop,
-                        port.setupSteps(ID),
-                        PeerDialer.RetryPolicy.ONE,
-                        limitMillis,
-                        this::onConnected,
-                        onResult::accept)
+        new PeerDialer(loop, port.setupSteps(ID), PeerDialer.RetryPolicy.ONE, limitMillis, this::onConnected, onResult)
                 .start(addresses);
     }
 

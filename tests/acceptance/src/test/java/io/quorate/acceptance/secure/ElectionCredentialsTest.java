@@ -40,8 +40,10 @@ final class ElectionCredentialsTest extends OnTestbed {
     }
 
     /// Otherwise no pause would cause an election.
-    private static void electEarly(Ensemble ensemble) {
-        ensemble.members().forEach(member -> member.configure("leaderTimeoutMillis=800"));
+    private static void electEarly(Ensemble ensemble) throws IOException {
+        for (Member member : ensemble.members()) {
+            member.configure("leaderTimeoutMillis=800");
+        }
     }
 
     private Ensemble withTls(Authority authority, Map<String, String> settings) throws Exception {

@@ -37,7 +37,7 @@ the first member is healthy before the others start:
   volumes: [/conf]
   before: printf '%s\n' dataDir=/data initLimit=5 syncLimit=2 'server.1=localhost:2881:3881;2182'
     'server.2=0.0.0.0:2888:3888;2181' 'server.3=localhost:2883:3883;2183' >/conf/zoo.cfg
-  ports: [2181, 3888, 8080]
+  ports: [2181, 2888, 3888, 8080]
   uid: 1000
   then: grep -x 2 /data/myid
 
@@ -172,7 +172,6 @@ Bitnami with anonymous clients:
     curl -sf -o /dev/null -H "Authorization: Bearer $(cat /bitnami/zookeeper/data/admin.token)" localhost:8080/commands/snapshot
 
 Bitnami with authentication, as its chart starts it:
-  quick: true
   env: {ZOO_ENABLE_AUTH: "yes", ZOO_SERVER_USERS: a, ZOO_SERVER_PASSWORDS: b, ZOO_CLIENT_USER: a, ZOO_CLIENT_PASSWORD: b}
   user: 1001
   readOnly: true

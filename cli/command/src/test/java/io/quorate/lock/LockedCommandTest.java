@@ -256,6 +256,7 @@ final class LockedCommandTest extends AtApacheServer {
 
     @Test
     @Execution(CONCURRENT)
+    @Tag("long")
     void theCommandAndItsWorkersEndBeforeTheSessionOfAStoppedOwner() throws Exception {
         Process owner = lockInAProcess(STUBBORN);
         List<ProcessHandle> processes = processes(owner, 3);

@@ -41,6 +41,7 @@ import org.apache.zookeeper.txn.SetDataTxn;
 import org.apache.zookeeper.txn.TxnHeader;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -360,6 +361,7 @@ final class ToolkitsTest {
 
     /// Nobody shall take it for damage that somebody had a larger `jute.maxbuffer`.
     @Test
+    @Tag("long")
     void whatIsTooLongForTheToolsIsNotCalledDamaged() throws Exception {
         byte[] data = new byte[65 << 20];
         writeLog(directory, 99, OpCode.setData, new SetDataTxn("/a", data, 1));

@@ -61,6 +61,7 @@ final class AddressesTest extends OnTestbed {
 
     /// The JDK reads its hosts file again whenever a cached name has expired.
     @Test
+    @Tag("long")
     void hostNamesMayResolveLateAndChange() throws Exception {
         Ensemble ensemble = testbed.ensemble(QUORATE);
         for (Member member : ensemble.members()) {

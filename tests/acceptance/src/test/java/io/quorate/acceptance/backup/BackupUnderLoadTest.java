@@ -33,6 +33,7 @@ final class BackupUnderLoadTest extends OnTestbed {
     private static final int FITS_DEFAULT_HEAP = 100_000;
 
     @Test
+    @Tag("long")
     void twoThousandZnodes() throws Exception {
         backUpAndRestore(2_000);
     }

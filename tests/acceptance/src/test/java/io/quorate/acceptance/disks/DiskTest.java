@@ -153,6 +153,7 @@ final class DiskTest extends OnTestbed {
 
     /// Uses a file size limit, which needs no permission to mount.
     @Test
+    @Tag("long")
     void aFileThatMayNotGrowEndsTheServerToo() throws Exception {
         Ensemble ensemble = testbed.ensemble(1, Map.of("preAllocSize", "16"));
         Member alone = ensemble.member(1);

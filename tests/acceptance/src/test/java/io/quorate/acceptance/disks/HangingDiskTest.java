@@ -32,6 +32,7 @@ final class HangingDiskTest extends OnTestbed {
             "admin.enableServer", "true");
 
     @Test
+    @Tag("long")
     void aLeaderWhoseDiskHangsServesUntilItIsFarBehind() throws Exception {
         StockClient reader = replaceLeader(20);
 

@@ -12,6 +12,7 @@ import io.quorate.harness.Ports;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// ZooKeeper's main classes, started by name with `lib/*` on the class path, as harnesses, charts and runbooks do.
@@ -33,6 +34,7 @@ final class MainClassesTest extends OnTestbed {
     }
 
     @Test
+    @Tag("long")
     void kazoosHarnessStartsOurServers() {
         List<Integer> distances = List.of(0, 1, 2, 3, 10, 11, 12, 13, 20, 21, 22, 23);
         Command.Outcome outcome = Programs.inPython("kazoo_harness.py")

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -64,6 +65,7 @@ final class DoctorCommandTest extends OnTestbed {
 
     @ParameterizedTest
     @MethodSource("flavors")
+    @Tag("long")
     void filesAfterACrashAreHealthy(Flavor flavor) throws Exception {
         Ensemble ensemble = three(flavor);
         Member leader = ensemble.member(3);

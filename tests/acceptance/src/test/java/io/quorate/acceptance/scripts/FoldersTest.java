@@ -9,6 +9,7 @@ import io.quorate.harness.Command;
 import io.quorate.harness.Ports;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs the scripts through a symbolic link, from a folder with a hyphen, a blank and non-ASCII letters in its
@@ -48,6 +49,7 @@ final class FoldersTest extends OnTestbed {
             """;
 
     @Test
+    @Tag("long")
     void allScriptsWorkInAFolderOfAnyName() throws IOException {
         String said = Flavor.withTestJvmFlags(Command.of("bash", "-c", ALL_SCRIPTS))
                 .with("ARCHIVE", Archive.file().toAbsolutePath().toString())

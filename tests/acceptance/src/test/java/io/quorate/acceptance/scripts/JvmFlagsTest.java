@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,7 @@ final class JvmFlagsTest extends OnTestbed {
     }
 
     @Test
+    @Tag("long")
     void everyScriptTakesOptionsOfJava8AndLeavesTheServersPortsAndFilesAlone() throws IOException {
         int port = Ports.reserve();
         write("zoo.cfg", "dataDir=data\nclientPortAddress=127.0.0.1\nclientPort=" + port);

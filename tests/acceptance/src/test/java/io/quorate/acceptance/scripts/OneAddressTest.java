@@ -150,6 +150,7 @@ final class OneAddressTest extends OnTestbed {
 
     /// For these commands, `localhost` is a loopback address that only this test uses, so its port 2181 is free.
     @Test
+    @Tag("long")
     void theInstallationsServerComesBeforeAnotherAtTheDefaultAddress() throws Exception {
         Member own = testbed.standalone(Flavor.QUORATE, Map.of());
         String localhost = "127.21.%d.%d".formatted(own.clientPort() >> 8, own.clientPort() & 0xff);

@@ -53,6 +53,7 @@ final class ReloadedCredentialsTest extends OnTestbed {
     }
 
     @Test
+    @Tag("long")
     void aChangedPasswordIsInEffectOrTheReloadFails() throws IOException {
         Path jaas = Files.writeString(testbed.directory().resolve("jaas"), USERS.formatted("user_a=one user_b=two"));
         Path token = Files.writeString(testbed.directory().resolve("token"), "former");

@@ -172,6 +172,7 @@ final class SaslTest extends OnTestbed {
 
     /// Guides for Kafka name its modules in ZooKeeper's sections, too. Its jar is not needed for that.
     @Test
+    @Tag("long")
     void kafkasModulesServeInEverySection() throws Exception {
         Files.writeString(jaas, """
                 Server { %1$s.plain.PlainLoginModule required username="admin" password="root" user_alice="wonder"; };

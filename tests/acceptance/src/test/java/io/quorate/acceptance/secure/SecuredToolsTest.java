@@ -57,6 +57,7 @@ final class SecuredToolsTest extends OnTestbed {
     }
 
     @Test
+    @Tag("long")
     void inTheConsoleTheTokenStandsInForACertificate() throws Exception {
         SecuredEnsemble ensemble = start(Protection.MUTUAL_TLS_AND_TOKEN);
         new SecuredCommands(ensemble).shell();

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// `zkServer.sh status` where clients are served over TLS alone.
@@ -25,6 +26,7 @@ final class StatusOverTlsTest extends OnTestbed {
     }
 
     @Test
+    @Tag("long")
     void aServerWithATlsPortAloneSaysItsMode() throws Exception {
         Path directory = testbed.directory();
         TlsFiles tls = TlsFiles.in(directory);

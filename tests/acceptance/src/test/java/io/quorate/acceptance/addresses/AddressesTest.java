@@ -52,7 +52,14 @@ final class AddressesTest extends OnTestbed {
             String text = Files.readString(member.config());
             Files.writeString(member.config(), text.replaceFirst(own, "server." + member.id() + "="));
         }
-        ensemble.start();
+        // ZooKeeper dials only the dead address, and servers that have a leader dial no absent member.
+        Member apache = ensemble.member(2);
+        apache.start();
+        Eventually.holds(
+                "ZooKeeper looks for a leader",
+                () -> apache.logLines().stream().anyMatch(line -> line.contains("New election")));
+        ensemble.allExcept(apache).forEach(Member::start);
+        ensemble.awaitServing();
         for (int i = 0; i < 2; i++) {
             write(ensemble, USUAL, "/with-leader-" + i);
             replaceLeader(ensemble);

@@ -111,7 +111,11 @@ public final class RejoinChecker implements SimulationListener {
         boolean hasCause = reason == Rejoin.EMPTY
                 ? everDamaged.contains(server) || newcomers.contains(server)
                 : everDamaged.contains(server) && reason != Rejoin.SUPERSEDED;
-        if (!hasCause) {
+        // See RollCallChecker.
+        boolean isOutvoted = reason == Rejoin.SUPERSEDED
+                && !everDamaged.isEmpty()
+                && !zab.server(server).configFiles.current().current().mayLead(server);
+        if (!hasCause && !isOutvoted) {
             throw Guarantee.I_REJOIN.violation("server %s is rejoining without a cause: %s", server, reason);
         }
         rejoining.add(server);

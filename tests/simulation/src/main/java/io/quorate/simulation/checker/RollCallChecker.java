@@ -25,7 +25,7 @@ public final class RollCallChecker implements SimulationListener {
     private Zxid lastCommitted = Zxid.ZERO;
     private boolean hasChosen;
 
-    /// @param onWritesLost runs if the chosen history lacks committed txns
+    /// @param onWritesLost runs if the chosen history lacks txns that are or may be committed
     public RollCallChecker(World world, DataLoss losses, Runnable onWritesLost) {
         this.world = world;
         this.losses = losses;
@@ -68,7 +68,10 @@ public final class RollCallChecker implements SimulationListener {
         }
         hasChosen = true;
         world.counters().count("rejoin: roll call");
-        if (lastCommitted.isAfter(chosen)) {
+        // A server of weight 0 cannot win. It sets aside the txns that the winner lacks, as they may be committed.
+        boolean isOutvoted = !server.configurations().current().mayLead(server.id())
+                && server.tree().zxid().isAfter(chosen);
+        if (lastCommitted.isAfter(chosen) || isOutvoted) {
             world.counters().count("rejoin: roll call without committed txns");
             onWritesLost.run();
         }

@@ -106,7 +106,10 @@ public final class BadDays {
 
     /// The server is back before the next one ends, so a quorum always has the expiry times in memory.
     private static long changeLeader(PlanBuilder builder, long at) {
-        builder.add(at, builder.random.nextBoolean() ? ActionType.KILL : ActionType.POWER, 0);
+        // Without early elections, the followers would still wait for a leader without power when the next server ends.
+        boolean isKilled =
+                builder.random.nextBoolean() || !builder.setting.failover().detectsSilence();
+        builder.add(at, isKilled ? ActionType.KILL : ActionType.POWER, 0);
         builder.add(at + 1000, ActionType.START, 0);
         builder.add(at + 5000, ActionType.HAND_OVER, 0, 0);
         builder.add(at + 6500, ActionType.HAND_OVER, 0, 0);

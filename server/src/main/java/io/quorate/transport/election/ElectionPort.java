@@ -387,7 +387,9 @@ public final class ElectionPort implements AutoCloseable {
 
     /// TLS, the hello with this id, and SASL.
     List<PeerDialer.SetupStep> setupSteps(ServerId id) {
-        return List.of(security.encryption()::onDialed, (dialed, _) -> {
+        PeerDialer.SetupStep tls =
+                id.equals(TrialConnection.ID) ? security.encryption()::onDialedAfresh : security.encryption()::onDialed;
+        return List.of(tls, (dialed, _) -> {
             Future<Void> sent = dialed.writeAndFlush(Unpooled.wrappedBuffer(hello(id)));
             Future<Channel> authenticated = security.sasl().onDialed(dialed);
             return authenticated == null ? sent : authenticated;

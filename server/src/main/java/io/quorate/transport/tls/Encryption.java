@@ -85,14 +85,24 @@ public record Encryption(@Nullable Certificates certificates, boolean alsoPlain,
     /// @param host the dialed address, whose name the peer's certificate must match
     /// @return completes with the handshake; null if the connection is plain
     public @Nullable Future<Channel> onDialed(Channel channel, InetSocketAddress host) {
+        return onDialed(channel, host.getHostString(), host.getPort());
+    }
+
+    /// Like {@link #onDialed(Channel, InetSocketAddress)}, but resumes no session, so that both sides check the
+    /// certificates again.
+    public @Nullable Future<Channel> onDialedAfresh(Channel channel, InetSocketAddress host) {
+        // Java caches sessions by host and port, and none without a port.
+        return onDialed(channel, host.getHostString(), -1);
+    }
+
+    private @Nullable Future<Channel> onDialed(Channel channel, String host, int port) {
         Certificates keys = certificates;
         if (keys == null || dialsPlain) {
             return null;
         }
         Promise<Channel> handshakeDone = channel.eventLoop().newPromise();
         channel.pipeline().addLast(new PendingTls(keys, () -> {
-            SslHandler handler = keys.clientContext()
-                    .newHandler(channel.alloc(), host.getHostString(), host.getPort(), PEER_EXECUTOR);
+            SslHandler handler = keys.clientContext().newHandler(channel.alloc(), host, port, PEER_EXECUTOR);
             var _ = PromiseNotifier.cascade(handler.handshakeFuture(), handshakeDone);
             return handler;
         }));

@@ -283,8 +283,8 @@ final class ElectionCredentialsTest extends OnTestbed {
         var peers = NamedPeers.of(testbed, QuorumSasl.REQUIRED, QUORATE, QUORATE, QUORATE);
         Kdc kdc = testbed.closing(Kdc.start(testbed.directory().resolve("kdc")));
         peers.useKerberos(kdc);
-        peers.setHost(NamedPeers.CANONICAL);
         electEarly(peers.ensemble());
+        peers.setHost(NamedPeers.CANONICAL);
         Ensemble ensemble = peers.ensemble().start();
 
         Files.delete(kdc.keytabOf("zkquorum/" + NamedPeers.CANONICAL));

@@ -376,8 +376,8 @@ public final class DataLoss {
         }
     }
 
-    /// A server that has caught up may have stopped before it removed its marker. A healing server that has never had
-    /// a leader abstains as soon as another one has a txn.
+    /// A server that has caught up may have stopped before it removed its marker. A healing server without txns
+    /// may have to abstain as soon as another one has a txn.
     private boolean wouldStartAsVoter(Machine machine) {
         if (!machine.diskState().isIntact()) {
             return false;
@@ -385,7 +385,10 @@ public final class DataLoss {
         Recovered found = machine.tryReload();
         boolean heals = world.setting().guards().healsFromPeers() && !machine.isForeign();
         boolean isAbstaining = machine.isUp() && machine.status().rejoining().reason() != Rejoin.NONE;
-        return found == null || (found.mayVote() && !isAbstaining && (!heals || found.currentEpoch() > 0));
+        return found == null
+                || (found.mayVote()
+                        && !isAbstaining
+                        && (!heals || found.tree().zxid().isAfter(Zxid.ZERO)));
     }
 
     private static boolean isWithoutData(Machine machine) {

@@ -56,6 +56,9 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
     private boolean isHeir;
     /// The deadlines that those times may shorten.
     private Map<SessionId, Long> inheritedDeadlines = Map.of();
+    /// The time that those sessions had left. After a reconnect it may exceed the timeout in the createSession txn.
+    private final Map<SessionId, Long> inheritedNanos = new HashMap<>();
+    private long ledAtNanos;
     private boolean hasLed;
     private long nowNanos;
 
@@ -85,9 +88,10 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
         if (event instanceof Event.Tick tick) {
             nowNanos = tick.nowNanos();
         }
-        if (event instanceof Event.FromLearner(var _, PeerMessage.FormerExpiries _)
-                || event instanceof Event.FromLeader(var _, PeerMessage.Expiries _)) {
-            isHeir = true;
+        if (event instanceof Event.FromLearner(var _, PeerMessage.FormerExpiries(var part))) {
+            inherit(part);
+        } else if (event instanceof Event.FromLeader(var _, PeerMessage.Expiries part)) {
+            inherit(part);
         }
         if (roles.before(id).isLeading()) {
             touch(server, event, effects);
@@ -96,6 +100,7 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
             boolean inherits = isHeir || (hasLed && server.configurations().isQuorum(List.of(id)));
             inheritedDeadlines = inherits ? Map.copyOf(deadlines) : Map.of();
             hasLed = true;
+            ledAtNanos = nowNanos;
         }
         links(id, event, effects);
         for (Effect effect : effects) {
@@ -111,6 +116,13 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
         if (!roles.now(id).isLeading()) {
             endLeadership();
         }
+    }
+
+    private void inherit(PeerMessage.Expiries part) {
+        isHeir = true;
+        part.sessions()
+                .forEach((session, expiry) -> inheritedNanos.merge(
+                        session, TimeUnit.MILLISECONDS.toNanos(expiry.atMillis() - part.clockMillis()), Math::max));
     }
 
     // ---- session activity
@@ -275,6 +287,9 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
             server.tree().sessions().keys().forEach(session -> {
                 Long notBefore = deadlines.get(session);
                 long renewedUntil = mayLiveUntil.getOrDefault(session, Long.MIN_VALUE);
+                if (notBefore != null && notBefore.equals(inheritedDeadlines.get(session))) {
+                    renewedUntil = Math.max(renewedUntil, ledAtNanos + inheritedNanos.getOrDefault(session, 0L));
+                }
                 if (notBefore != null && Math.max(notBefore, renewedUntil) + graceNanos < nowNanos) {
                     throw Guarantee.I_SESSION_EXPIRY.violation(
                             "session %s should have expired at %s ns on the clock of leader %s, but is alive at %s ns",

@@ -155,6 +155,19 @@ class HandOverTest {
         assertThat(ensemble.leaderId()).isEqualTo(3);
     }
 
+    @Test
+    void theRiskOfAServerThatIsGoneCountsNoLonger() {
+        ensemble.begin();
+        ensemble.server(3).post(new Event.PatienceChanged(true, Set.of(new ServerId(2))));
+        ensemble.kill(2);
+        ensemble.pass(100);
+
+        ensemble.requestHandOver(1, 1);
+
+        assertThat(refusalsAt(1)).isEmpty();
+        assertThat(ensemble.leaderId()).isEqualTo(1);
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {1, 3})
     void unsuitableSuccessorsAreRefusedWithTheReason(long asked) {

@@ -109,6 +109,25 @@ final class StalledDiskTest {
         assertThat(lockstep.tree(1).digest()).isEqualTo(lockstep.tree(5).digest());
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {1, 3})
+    void aLeaderWithAStalledDiskOutlastsAPause(long paused) {
+        LockstepEnsemble lockstep = new LockstepEnsemble(3);
+        lockstep.failover = FailoverSettings.DEFAULT;
+        TestClient writer = lockstep.beginWithClientAt(2);
+        lockstep.stuckDisks.add(3L);
+        writer.create();
+        lockstep.pass(12_000);
+
+        lockstep.server(paused).freeze();
+        lockstep.pass(4_000);
+        lockstep.server(paused).thaw();
+        lockstep.pass(1_000);
+
+        assertThat(lockstep.leads(3)).isTrue();
+        assertThat(lockstep.leaders).hasSize(1);
+    }
+
     /// The follower that it cannot reach may form a quorum with the other one.
     @Test
     void aLeaderThatNeedsItsDiskForAQuorumGivesUp() {

@@ -55,6 +55,9 @@ final class BackupObserver {
 
     private static final int ANNOUNCE_MILLIS = 2_000;
 
+    /// A proxy accepts connections for a follower too, and may then stay silent.
+    private static final int FIRST_REPLY_MILLIS = 5_000;
+
     /// Leaders ping twice in a tick.
     private static final int READ_TIMEOUT_MILLIS = 60_000;
 
@@ -120,7 +123,7 @@ final class BackupObserver {
         port.dial(LINK, leaders, CONNECT_MILLIS);
         port.flush();
         while (end == null) {
-            Event event = received.next(READ_TIMEOUT_MILLIS);
+            Event event = received.next(connected && epoch == 0 ? FIRST_REPLY_MILLIS : READ_TIMEOUT_MILLIS);
             if (event == null) {
                 end = lost();
             } else {

@@ -209,8 +209,8 @@ public final class LeaderTimeout {
         // A connection and its first packet are two round trips.
         long expectedNanos = Math.max(changeNanos(), 2 * gaps.nanosAt(clock.nowNanos()));
         long nanos = Math.max(failover.handOverNanos() << doublings, MARGIN * expectedNanos);
-        boolean applies =
-                failover.isOn() && nanos < clock.ticksNanos(settings.get().initLimitTicks());
+        boolean applies = failover.detectsSilence()
+                && nanos < clock.ticksNanos(settings.get().initLimitTicks());
         long patienceNanos = applies ? nanos : Timer.NEVER;
         attempt.start(clock.nowNanos(), patienceNanos);
         return patienceNanos;

@@ -5,7 +5,7 @@ package io.quorate.zab.timer;
 /// - A *heartbeat* is a quarter of `leaderTimeoutMillis`. Here its value 0 counts as 800 ms, if clients are held.
 /// - The *handover time* is twice `leaderTimeoutMillis`, and at least 1.6 s.
 /// - The *patience* is the handover time, four times that after a start, and doubled by each {@link #EPOCH_ATTEMPT}.
-///   It has no limit from `initLimit` on, or without heartbeats. After a handover it is the handover time.
+///   It has no limit from `initLimit` on, or with `leaderTimeoutMillis=0`. After a handover it is the handover time.
 ///
 /// Deadlines for each session, client or learner are kept with those: see `SessionTracker`, `Confirmations`, `Hold`,
 /// `ConnectedLearners` and `UnfinishedSnapshots`. Elapsed times that only enter a decision are no

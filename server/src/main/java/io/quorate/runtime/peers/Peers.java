@@ -288,9 +288,18 @@ public final class Peers {
     public void notify(ServerId to, ElectionNotification notification) {
         if (notification.state() == ServerState.LOOKING && !stopped) {
             // Before the vote, which may make the others dial this server.
-            quorum.expectLearners(configurations.isVoter(membership.self()));
+            quorum.expectLearners(configurations.isVoter(membership.self()) && !mayShareQuorumPort());
         }
         election.notify(to, notification);
+    }
+
+    /// Members on one host may share the quorum port, as only the leader needs it. Their election ports differ.
+    private boolean mayShareQuorumPort() {
+        return configurations.current().members().values().stream()
+                .flatMap(member -> member.addresses().stream())
+                .anyMatch(other -> own.stream()
+                        .anyMatch(mine -> mine.quorumPort() == other.quorumPort()
+                                && mine.electionPort() != other.electionPort()));
     }
 
     public void connect(Effect.ConnectToLeader command) {

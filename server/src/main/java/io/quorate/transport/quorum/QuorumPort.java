@@ -193,16 +193,26 @@ public final class QuorumPort implements AutoCloseable {
     }
 
     /// While this server may win an election, the port for learners is open, and their connections wait for
-    /// {@link #acceptLearners}. A follower closes it: on one host, the members may share the port.
+    /// {@link #acceptLearners}. A follower closes it, as backups and probes find the leader by its open port.
     public void expectLearners(boolean wanted) {
         if (wanted != expectsLearners) {
             expectsLearners = wanted;
-            listen(accepting);
             if (wanted) {
-                listeners.forEach(listener -> listener.awaitFirstAttempt(BIND_MILLIS));
+                listenEarly();
             } else {
+                listen(accepting);
                 EventLoops.execute(loop, parked::close);
             }
+        }
+    }
+
+    private void listenEarly() {
+        try {
+            listen(accepting);
+            listeners.forEach(listener -> listener.awaitFirstAttempt(BIND_MILLIS));
+        } catch (IllegalStateException | OutOfMemoryError e) {
+            // A listener needs descriptors and a thread. Without them, this server can still vote and follow.
+            warnings.log("Could not open the quorum port before the election: {}", e.toString());
         }
     }
 

@@ -183,7 +183,7 @@ final class LockUsers implements LockClient.Observer {
         boolean waits = status.state() == ServerState.LEADING
                 && status.phase().equals("discovery")
                 && status.learners().connected() == 0;
-        if (!waits) {
+        if (!waits || !world.setting().failover().detectsSilence()) {
             discoveryMillis.remove(machine);
         } else if (!machine.isFrozen()
                 && discoveryMillis.merge(machine, SAMPLE_MILLIS, Long::sum) > MAX_DISCOVERY_MILLIS) {

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -110,9 +111,13 @@ public final class HandOver {
         if (proposals.isClosed() || membership.configurations().isChanging()) {
             return "a reconfiguration or a restore is in progress";
         }
-        if (!leaderTimeout.atRisk().isEmpty()) {
+        // A server that has failed since cannot take its report back.
+        Set<ServerId> atRisk = new TreeSet<>(leaderTimeout.atRisk());
+        List<ServerId> connected = Learner.servers(learners, _ -> true);
+        atRisk.removeIf(server -> !server.equals(settings.self()) && !connected.contains(server));
+        if (!atRisk.isEmpty()) {
             return "new connections would fail for the servers %s; repair the cause that their logs name"
-                    .formatted(new TreeSet<>(leaderTimeout.atRisk()));
+                    .formatted(atRisk);
         }
         List<ServerId> voters = readyFollowers();
         ServerId chosen = wanted != null

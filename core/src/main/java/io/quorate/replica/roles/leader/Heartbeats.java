@@ -181,6 +181,11 @@ public final class Heartbeats {
         return inSync;
     }
 
+    /// Whether or not they keep up.
+    List<ServerId> activeFollowers() {
+        return Learner.servers(learners, learner -> !learner.isObserver() && learner.isAtLeast(Learner.Stage.ACTIVE));
+    }
+
     /// Finds the voters that keep up, and tells the learners if they have changed.
     public void updateInSync() {
         Set<ServerId> voters =

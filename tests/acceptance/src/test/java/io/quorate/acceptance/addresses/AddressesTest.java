@@ -11,6 +11,7 @@ import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
 import io.quorate.harness.Eventually;
+import io.quorate.harness.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,6 +66,31 @@ final class AddressesTest extends OnTestbed {
             write(ensemble, USUAL, "/with-leader-" + i);
             replaceLeader(ensemble);
         }
+    }
+
+    /// Server 1 reaches nobody, and keeps looking for a leader.
+    @Test
+    void membersOnOneHostMayShareTheQuorumPort() throws Exception {
+        Ensemble ensemble = testbed.ensemble(QUORATE);
+        Member outsider = ensemble.member(1);
+        int shared = Ports.reserve();
+        for (Member member : ensemble.members()) {
+            String text =
+                    Files.readString(member.config()).replaceAll("(server\\.\\d=" + USUAL + "):\\d+", "$1:" + shared);
+            // The others do not know the outsider's election port, and it does not know theirs.
+            String unknown = member == outsider ? "[23]" : "1";
+            Files.writeString(
+                    member.config(),
+                    Pattern.compile("(server\\." + unknown + "=[0-9.]+:\\d+):\\d+")
+                            .matcher(text)
+                            .replaceAll(_ -> "$1:" + Ports.reserve()));
+        }
+        outsider.start();
+        Eventually.holds("it runs", () -> outsider.ask("ruok").equals("imok"));
+
+        ensemble.allExcept(outsider).forEach(Member::start);
+
+        ensemble.allExcept(outsider).forEach(Member::awaitServing);
     }
 
     /// The JDK reads its hosts file again whenever a cached name has expired.

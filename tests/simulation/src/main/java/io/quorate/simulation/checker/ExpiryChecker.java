@@ -58,6 +58,8 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
     private Map<SessionId, Long> inheritedDeadlines = Map.of();
     /// The time that those sessions had left. After a reconnect it may exceed the timeout in the createSession txn.
     private final Map<SessionId, Long> inheritedNanos = new HashMap<>();
+    /// What this server has announced as the leader. It may be its own successor.
+    private final Map<SessionId, Long> announcedNanos = new HashMap<>();
     private long ledAtNanos;
     private boolean hasLed;
     private long nowNanos;
@@ -80,6 +82,8 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
     private void endLeadership() {
         deadlines.clear();
         decisions.clear();
+        announcedNanos.forEach((session, nanos) -> inheritedNanos.merge(session, nanos, Math::max));
+        announcedNanos.clear();
     }
 
     @Override
@@ -111,6 +115,8 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
                 proposed(server, event, txn);
             } else if (effect instanceof Effect.SendToPeer(LinkId link, PeerMessage.Revalidated reply)) {
                 onRevalidated(server, link, reply);
+            } else if (effect instanceof Effect.SendToPeer(LinkId _, PeerMessage.Expiries part)) {
+                addRemaining(part, announcedNanos);
             }
         }
         if (!roles.now(id).isLeading()) {
@@ -120,8 +126,12 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
 
     private void inherit(PeerMessage.Expiries part) {
         isHeir = true;
+        addRemaining(part, inheritedNanos);
+    }
+
+    private static void addRemaining(PeerMessage.Expiries part, Map<SessionId, Long> remainingNanos) {
         part.sessions()
-                .forEach((session, expiry) -> inheritedNanos.merge(
+                .forEach((session, expiry) -> remainingNanos.merge(
                         session, TimeUnit.MILLISECONDS.toNanos(expiry.atMillis() - part.clockMillis()), Math::max));
     }
 

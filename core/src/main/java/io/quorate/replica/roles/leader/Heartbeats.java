@@ -181,9 +181,9 @@ public final class Heartbeats {
         return inSync;
     }
 
-    /// Whether or not they keep up.
-    List<ServerId> activeFollowers() {
-        return Learner.servers(learners, learner -> !learner.isObserver() && learner.isAtLeast(Learner.Stage.ACTIVE));
+    /// Whether or not they are in sync.
+    List<ServerId> connectedFollowers() {
+        return Learner.servers(learners, learner -> !learner.isObserver());
     }
 
     /// Finds the voters that keep up, and tells the learners if they have changed.

@@ -74,11 +74,11 @@ public final class Serving extends Established {
         }
     }
 
-    /// The followers can commit without this server. One that pauses counts until `syncLimit`, as this server could not
-    /// join another leader.
+    /// The followers can commit without this server. One that pauses or synchronizes counts until it is dropped, as
+    /// this server could not join another leader.
     @Override
     boolean isUsefulWithoutDisk() {
-        return super.isUsefulWithoutDisk() || context.membership().config().isQuorum(heartbeats.activeFollowers());
+        return super.isUsefulWithoutDisk() || context.membership().config().isQuorum(heartbeats.connectedFollowers());
     }
 
     @Override

@@ -13,8 +13,10 @@ import io.quorate.zab.quorum.MalformedConfigException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Tracks all proposed configurations and the sequence of activated ones. A configuration is parsed when it is
@@ -38,6 +40,7 @@ final class ConfigChainChecker {
     private record HandOver(ServerId from, TxnHistory at) {}
 
     private final Map<Long, EnsembleConfig> known = new HashMap<>();
+    private final Set<EnsembleConfig> ofOnlyVoters = new HashSet<>();
     private final List<Activation> activations = new ArrayList<>();
     private final Map<Long, HandOver> handOvers = new HashMap<>();
 
@@ -208,9 +211,15 @@ final class ConfigChainChecker {
     }
 
     /// Version 0 is a file written by an operator. A version of the form `epoch:0` is the initial
-    /// configuration, stamped by the first leader.
+    /// configuration, stamped by the first leader, or the rewritten file of an only voter that has moved.
     private void check(TrackedServer server, EnsembleConfig config, String how) {
         if (config.version() == 0) {
+            if (config.isQuorum(List.of(server.id()))) {
+                ofOnlyVoters.add(config);
+            }
+            return;
+        }
+        if (new Zxid(config.version()).isEpochStart() && ofOnlyVoters.contains(config.withVersion(0))) {
             return;
         }
         EnsembleConfig proposed = known.get(config.version());

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -14,6 +15,7 @@ import java.util.function.Consumer;
 import javax.security.auth.Subject;
 import javax.security.auth.kerberos.KerberosPrincipal;
 import javax.security.auth.kerberos.KerberosTicket;
+import javax.security.auth.kerberos.KeyTab;
 import javax.security.sasl.SaslException;
 import org.ietf.jgss.GSSException;
 import org.jspecify.annotations.Nullable;
@@ -187,6 +189,18 @@ public final class Login implements AutoCloseable {
                         .iterator()
                         .next()
                         .getName();
+    }
+
+    /// False if the keytab has lost the keys of the principal. Java reads it again for each login that it accepts.
+    public boolean hasKeys() {
+        Subject current = subject;
+        if (current == null) {
+            return true;
+        }
+        KerberosPrincipal own =
+                current.getPrincipals(KerberosPrincipal.class).iterator().next();
+        Set<KeyTab> keytabs = current.getPrivateCredentials(KeyTab.class);
+        return keytabs.isEmpty() || keytabs.stream().anyMatch(keytab -> keytab.getKeys(own).length > 0);
     }
 
     /// The principal or user name of this process, or null if the section only lists the users that may

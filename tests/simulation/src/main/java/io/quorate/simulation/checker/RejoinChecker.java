@@ -89,8 +89,9 @@ public final class RejoinChecker implements SimulationListener {
             begin(id, recovered.rejoin());
             return;
         }
-        if (server.isRolledBack()) {
-            // A disk that has written nothing since, not even the marker, is the same older copy as before.
+        if (server.isRolledBack()
+                || (recovered.currentEpoch() == 0 && recovered.tree().zxid().equals(Zxid.ZERO))) {
+            // A disk that has written nothing since, not even the marker, is as old or as empty as before.
             admitted.remove(
                     id, new Position(recovered.tree().zxid(), recovered.acceptedEpoch(), recovered.currentEpoch()));
         }

@@ -203,7 +203,7 @@ public final class Membership {
         if (active != null
                 && active.version() == config().version()
                 && config().isVoter(from)
-                && config().isVoter(settings.self())) {
+                && (config().isVoter(settings.self()) || proposed.isVoter(settings.self()))) {
             propose(proposed);
         }
         hasMissedProposal = configurations.isChanging();

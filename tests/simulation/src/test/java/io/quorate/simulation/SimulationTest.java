@@ -75,6 +75,15 @@ class SimulationTest {
         assertThat(Simulation.run(plan).failure()).isNull();
     }
 
+    /// The only voter fails while it adds two. One of them has the longest history, and the other has missed the
+    /// change.
+    @Test
+    @Tag("long")
+    void aNewVoterThatHasMissedItsAdditionVotes() {
+        assertThat(Simulation.run(StormGenerator.of(304657803216L, 3)).failure())
+                .isNull();
+    }
+
     @Test
     void anInvalidLineIsQuotedInTheError() {
         String text = PlanText.write(StormGenerator.of(1, 3));

@@ -90,6 +90,7 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
     public void stepped(ServerView server, Event event, List<Effect> effects) {
         ServerId id = server.id();
         if (event instanceof Event.Tick tick) {
+            allowForPause(tick.nowNanos() - nowNanos);
             nowNanos = tick.nowNanos();
         }
         if (event instanceof Event.FromLearner(var _, PeerMessage.FormerExpiries(var part))) {
@@ -121,6 +122,14 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
         }
         if (!roles.now(id).isLeading()) {
             endLeadership();
+        }
+    }
+
+    /// Timeouts run only while the leader has contact with a quorum. A leader that runs gets two ticks per `tickTime`.
+    private void allowForPause(long gapNanos) {
+        if (gapNanos > graceNanos / GRACE_TICKS) {
+            deadlines.forEach((session, deadline) -> mayLiveUntil.put(
+                    session, Math.max(deadline, mayLiveUntil.getOrDefault(session, deadline)) + gapNanos));
         }
     }
 

@@ -97,6 +97,20 @@ class EpochStartTest {
         assertThat(ensemble.leaders).containsOnlyKeys(1L);
     }
 
+    @Test
+    void byDefaultAFollowerWaitsWhileTheWinnerSavesItsEpoch() {
+        ensemble.failover = FailoverSettings.DEFAULT;
+        ensemble.begin();
+        ensemble.stuckDisks.add(2L);
+        ensemble.kill(3);
+        ensemble.pass(8_000);
+
+        ensemble.stuckDisks.clear();
+        ensemble.passUntilServing(1, 2);
+
+        assertThat(ensemble.explanations(1)).contains("follows 2").doesNotContain("has timed out");
+    }
+
     /// The followers give up while the successor saves its new epoch, and elect another leader.
     @Test
     void successorStepsDownWhenItsFollowersHaveLeft() {

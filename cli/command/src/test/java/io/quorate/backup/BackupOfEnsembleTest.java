@@ -25,6 +25,7 @@ import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -155,13 +156,27 @@ final class BackupOfEnsembleTest {
                     // The test has ended.
                 }
             });
-            Path config = Files.writeString(
-                    directory.resolve("mesh.cfg"),
-                    Files.readString(servers.config(1)).replace("\nserver.", "\nserver.1")
-                            + "server.1=127.0.0.1:%d:1\n".formatted(proxy.getLocalPort()));
-
-            assertThat(Tool.backup(archive(), "--config", config).succeeded()).contains("Complete up to");
+            assertBackupPasses(proxy);
         }
+    }
+
+    @Test
+    @Tag("long")
+    void theLeaderIsFoundAlthoughAnotherPortStaysSilent() throws Exception {
+        start("");
+        try (var proxy = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            assertBackupPasses(proxy);
+        }
+    }
+
+    /// The backup dials `proxy` first.
+    private void assertBackupPasses(ServerSocket proxy) throws Exception {
+        Path config = Files.writeString(
+                directory.resolve("mesh.cfg"),
+                Files.readString(servers.config(1)).replace("\nserver.", "\nserver.1")
+                        + "server.1=127.0.0.1:%d:1\n".formatted(proxy.getLocalPort()));
+
+        assertThat(Tool.backup(archive(), "--config", config).succeeded()).contains("Complete up to");
     }
 
     @Test

@@ -7,8 +7,10 @@ import io.quorate.model.ServerId;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.AdminCall;
+import io.quorate.protocol.client.EventRun;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.ServerMessage;
+import io.quorate.protocol.client.WatchEvents;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.Progress;
@@ -29,6 +31,14 @@ public sealed interface Effect {
     // ---- clients
 
     record SendToClient(ConnectionId connection, ServerMessage message) implements Effect {}
+
+    /// The effects that only {@link Effects#drainPacked} returns.
+    sealed interface Packed extends Effect {}
+
+    record SendEvents(ConnectionId connection, EventRun run) implements Packed {}
+
+    /// Lists each event once, for statistics. Other effects send the events.
+    record WatchesFired(WatchEvents events) implements Packed {}
 
     /// Close the connection after all earlier messages have been written.
     ///

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 /// The names of the large parent that was listed last. The tree caches only short lists, but a long one is often
 /// asked for many times at once: by all its watchers, or by a client in a loop.
 public final class LastList {
-    private static final int MIN_CHILDREN = 1000;
+    public static final int MIN_CHILDREN = 1000;
 
     /// The cache keeps the children in memory, even deleted ones.
     private static final long LIFETIME_NANOS = TimeUnit.MILLISECONDS.toNanos(100);

@@ -5,6 +5,7 @@ import io.quorate.model.SessionId;
 import io.quorate.model.Stat;
 import io.quorate.model.StoredStat;
 import io.quorate.protocol.JuteWriter;
+import io.quorate.protocol.client.ResponseSize;
 import io.quorate.protocol.snapshot.EncodedZnode;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// To save memory, name, stat, digest and data are packed into one array. Only large data is stored separately.
 public final class Znode {
     /// Larger data is stored separately, so that it is not copied on every read or stat change.
-    static final int MAX_INLINE_BYTES = 1024;
+    static final int MAX_INLINE_BYTES = ResponseSize.MAX_COPIED_BYTES;
 
     private final Children children;
     private final byte[] record;

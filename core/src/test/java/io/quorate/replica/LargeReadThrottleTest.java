@@ -71,6 +71,24 @@ final class LargeReadThrottleTest {
     }
 
     @Test
+    void aLongListOfChildrenWaits() {
+        client.create("/many", 0);
+        for (int i = 0; i < 1000; i++) {
+            client.create("/many/" + i, 0);
+        }
+        ensemble.run(1000);
+        memoryAvailable = false;
+        int list = client.send(new Request.Watchable(OpCode.GET_CHILDREN, "/many", false));
+        other.send(new Request.Watchable(OpCode.GET_CHILDREN, "/", false));
+        ensemble.run(100);
+        assertThat(client.replies()).extracting(ServerMessage.Reply::xid).doesNotContain(list);
+        assertThat(other.replies()).hasSize(1);
+        memoryAvailable = true;
+        ensemble.run(100);
+        assertThat(client.replies()).extracting(ServerMessage.Reply::xid).contains(list);
+    }
+
+    @Test
     void disconnectDiscardsDeferredRequests() {
         memoryAvailable = false;
         client.send(LISTING);

@@ -454,6 +454,7 @@ class TestEnsemble extends TestSettings {
                     closeReasons.add(close.reason());
                     clientsOn(close.connection()).forEach(client -> client.onClosed(close.detail()));
                 }
+                case Effect.Packed _ -> throw new AssertionError("the effects are unpacked: " + effect);
                 case Effect.NameClient _, Effect.PauseReading _ -> {
                     // Tests see them through onEffect.
                 }

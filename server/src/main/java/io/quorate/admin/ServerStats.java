@@ -30,8 +30,9 @@ import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// The view of a server that the admin interfaces use. Thread-safe. Only {@link #sessionsAndWatches},
-/// {@link #replication}, {@link #ephemeralsOf} and {@link #isResponsive} may wait for the replica thread.
+/// The view of a server that the admin interfaces use. Thread-safe. Only {@link #sessions},
+/// {@link #sessionsAndWatches}, {@link #replication}, {@link #ephemeralsOf} and {@link #isResponsive} may wait for
+/// the replica thread.
 ///
 /// The defaults describe a server without disk, metrics and JMX, such as that of the test kit.
 public interface ServerStats {
@@ -45,11 +46,21 @@ public interface ServerStats {
     @Nullable
     SessionsAndWatches sessionsAndWatches();
 
+    /// The same, for a caller that needs no watches.
+    default @Nullable SessionsAndWatches sessions() {
+        return sessionsAndWatches();
+    }
+
     /// Returns the paths of a session's ephemeral znodes.
     List<String> ephemeralsOf(SessionId session);
 
     /// Returns the current connections of all client ports.
     Connections connections();
+
+    /// Changes when a connection gets a session or closes.
+    default long connectionChanges() {
+        return 0;
+    }
 
     /// Returns the sessions that are connected to this server. May wait for the replica thread.
     default List<ConnectedSession> connectedSessions() {

@@ -13,6 +13,8 @@ public final class SharedHistogram {
     private final AtomicLong last = new AtomicLong(-1);
     private volatile @Nullable AtomicHistogram histogram;
 
+    private Distribution lastSnapshot = Distribution.EMPTY;
+
     public void add(long value) {
         long counted = Math.clamp(value, 0, MAX_VALUE);
         AtomicHistogram values = histogram;
@@ -37,11 +39,13 @@ public final class SharedHistogram {
 
     public synchronized void reset() {
         histogram = null;
+        lastSnapshot = Distribution.EMPTY;
         sum.set(0);
     }
 
-    public Distribution snapshot() {
+    public synchronized Distribution snapshot() {
         AtomicHistogram values = histogram;
-        return values == null ? Distribution.EMPTY : new Distribution(values.copy(), sum.get());
+        lastSnapshot = values == null ? Distribution.EMPTY : lastSnapshot.updated(values, sum.get());
+        return lastSnapshot;
     }
 }

@@ -12,6 +12,8 @@ public final class SingleWriterHistogram {
 
     private volatile @Nullable Histogram histogram;
 
+    private Distribution lastSnapshot = Distribution.EMPTY;
+
     /// @param max larger values are recorded as this value
     public SingleWriterHistogram(long max) {
         this.max = max;
@@ -28,14 +30,16 @@ public final class SingleWriterHistogram {
         sum.add(counted);
     }
 
-    public void reset() {
+    public synchronized void reset() {
         histogram = null;
+        lastSnapshot = Distribution.EMPTY;
         sum.reset();
     }
 
-    public Distribution snapshot() {
+    public synchronized Distribution snapshot() {
         long sumNow = sum.value();
         Histogram values = histogram;
-        return values == null ? Distribution.EMPTY : new Distribution(values.copy(), sumNow);
+        lastSnapshot = values == null ? Distribution.EMPTY : lastSnapshot.updated(values, sumNow);
+        return lastSnapshot;
     }
 }

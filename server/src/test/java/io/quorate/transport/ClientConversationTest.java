@@ -274,19 +274,6 @@ final class ClientConversationTest extends ClientPortFixture {
         assertThat(nextRequest().xid()).isEqualTo(3);
     }
 
-    @Test
-    void aSlowReaderIsClosed() throws Exception {
-        start(TestLimits.of(new TransportSettings.Memory(1 << 20, 1L << 30, 1 << 20)));
-        Session client = session();
-        byte[] large = new byte[1 << 20];
-        // More than the limit and whatever the kernel buffers on both sides.
-        for (int i = 0; i < 64; i++) {
-            send(client.id, data(1, large));
-        }
-        mailbox.next(Event.ClientDisconnected.class);
-        assertThat(counter("connections_closed_slow_reader")).isOne();
-    }
-
     // ---- throttling
 
     @Test
@@ -334,7 +321,7 @@ final class ClientConversationTest extends ClientPortFixture {
 
     @Test
     void largeRequestsWaitUntilThereIsRoomForThem() throws Exception {
-        start(TestLimits.of(new TransportSettings.Memory(1 << 20, 1 << 20, 300_000)));
+        start(TestLimits.of(new TransportSettings.Memory(1 << 20, 300_000)));
         Session first = session();
         Session second = session();
         Request large = new Request.SetData("/a", new byte[200_000], -1);
@@ -349,7 +336,7 @@ final class ClientConversationTest extends ClientPortFixture {
 
     @Test
     void queuedLargeRequestsKeepTheirReservationAfterADisconnect() throws Exception {
-        start(TestLimits.of(new TransportSettings.Memory(1 << 20, 1 << 20, 300_000)));
+        start(TestLimits.of(new TransportSettings.Memory(1 << 20, 300_000)));
         var taken = new CompletableFuture<Boolean>();
         mailbox.holdUntil(taken);
         byte[] large = RawClient.request(1, new Request.SetData("/a", new byte[200_000], -1));
@@ -391,23 +378,6 @@ final class ClientConversationTest extends ClientPortFixture {
         assertThat(mailbox.nextIfAny()).isNull();
         assertThat(counter("connections_closed_too_many_handshakes")).isOne();
         assertThat(counter("connection_request_count")).isEqualTo(2);
-    }
-
-    @Test
-    void unreadRepliesOfAllClientsShareOneLimit() throws Exception {
-        start(TestLimits.of(new TransportSettings.Memory(1L << 30, 4 << 20, 1 << 20)));
-        Session first = session();
-        Session second = session();
-        Session reader = session();
-        byte[] large = new byte[1 << 20];
-        for (int i = 0; i < 64; i++) {
-            send(first.id, data(1, large));
-            send(second.id, data(1, large));
-        }
-        mailbox.next(Event.ClientDisconnected.class);
-        send(reader.id, pong(7));
-        assertThat(reader.readXid()).isEqualTo(7);
-        assertThat(counter("connections_closed_slow_reader")).isPositive();
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.ClientCodec;
+import io.quorate.protocol.client.ClientOutput;
 import io.quorate.protocol.client.ConnectResponse;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
@@ -88,7 +89,7 @@ public abstract class ClientPortFixture {
         return mailbox.next(Event.ClientRequest.class);
     }
 
-    protected void send(ConnectionId connection, ServerMessage message) {
+    protected void send(ConnectionId connection, ClientOutput message) {
         listener.send(connection, message);
         listener.flush();
     }

@@ -24,7 +24,7 @@ record PasswordCheck(ServerStats stats, AuthSettings settings, VisitorSessions s
         if (sessions.hasSaslLogin(request)) {
             return new Fields().with("known", "yes");
         }
-        SessionsAndWatches survey = stats.sessionsAndWatches();
+        SessionsAndWatches survey = stats.sessions();
         List<List<Acl>> acls = survey == null ? List.of() : survey.tree().recentAcls();
         if (!(settings.authenticate(DigestScheme.NAME, credentials.getBytes(StandardCharsets.UTF_8), "")
                 instanceof Authentication.Accepted(List<Identity> identities))) {

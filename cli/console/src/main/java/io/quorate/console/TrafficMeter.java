@@ -15,7 +15,7 @@ final class TrafficMeter {
     record Traffic(double perSecond, @Nullable Long p99Micros) {}
 
     private final Predicate<OpCode> counted;
-    private Distribution.Baseline before = Distribution.EMPTY.baseline();
+    private Distribution before = Distribution.EMPTY;
 
     private TrafficMeter(Predicate<OpCode> counted) {
         this.counted = counted;
@@ -38,7 +38,7 @@ final class TrafficMeter {
                 .map(Map.Entry::getValue)
                 .toList());
         Distribution added = all.since(before);
-        before = all.baseline();
+        before = all;
         return new Traffic(rate(added.count(), millis), added.count() == 0 ? null : added.quantile(0.99));
     }
 

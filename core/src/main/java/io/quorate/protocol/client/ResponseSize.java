@@ -4,9 +4,11 @@ import io.quorate.protocol.EncodedNames;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Estimates the memory that a reply holds until its client has read it. The estimate includes znode data,
-/// although that is shared with the tree until the znode changes.
+/// Estimates the memory that a reply holds until its client has read it.
 public final class ResponseSize {
+    /// A reply has a copy of a value up to this size. It shares a longer one with the tree, until the znode changes.
+    public static final int MAX_COPIED_BYTES = 1024;
+
     private static final int MESSAGE_BYTES = 100;
     private static final int NAME_BYTES = 56;
 
@@ -22,6 +24,35 @@ public final class ResponseSize {
             case Response.Multi(List<Response.Result> results) -> ofResults(results);
             case Response.MultiRead(List<Response.Result> results) -> ofResults(results);
             case Response.AclAndStat acl -> (long) acl.acl().size() * MESSAGE_BYTES;
+        };
+    }
+
+    /// The part of {@link #of(Response)} that is shared with the tree.
+    public static long ofTreeValues(Response body) {
+        return switch (body) {
+            case Response.Data data -> ofTreeValue(data.data());
+            case Response.Listing listing ->
+                listing.data().stream().mapToLong(ResponseSize::ofTreeValue).sum();
+            case Response.Multi(List<Response.Result> results) -> ofTreeValues(results);
+            case Response.MultiRead(List<Response.Result> results) -> ofTreeValues(results);
+            case Response.Brief _, Response.Names _, Response.NamesAndStat _, Response.AclAndStat _ -> 0;
+        };
+    }
+
+    private static long ofTreeValues(List<Response.Result> results) {
+        return results.stream().mapToLong(result -> ofTreeValues(result.body())).sum();
+    }
+
+    private static long ofTreeValue(byte @Nullable [] data) {
+        return ofData(data) > MAX_COPIED_BYTES ? ofData(data) : 0;
+    }
+
+    /// The array with the names of a list of children, which other replies may have too; null for other replies.
+    public static byte @Nullable [] encodedNames(Response body) {
+        return switch (body) {
+            case Response.Names(EncodedNames names) -> names.bytes();
+            case Response.NamesAndStat(EncodedNames names, var _) -> names.bytes();
+            default -> null;
         };
     }
 

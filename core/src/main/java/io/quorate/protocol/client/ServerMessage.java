@@ -5,7 +5,7 @@ import io.quorate.model.EventType;
 import io.quorate.model.Zxid;
 
 /// A message from a server to a client. Each is sent as one frame.
-public sealed interface ServerMessage {
+public sealed interface ServerMessage extends ClientOutput {
     /// The reply to the connect request.
     record Handshake(ConnectResponse response) implements ServerMessage {}
 

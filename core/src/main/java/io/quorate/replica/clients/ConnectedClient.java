@@ -58,6 +58,7 @@ final class ConnectedClient {
     private final int timeoutMillis;
     private final SessionId session;
     private final PendingQueue<PendingRequest> queue = new PendingQueue<>();
+    private final WatchNotifier.Run eventRun = new WatchNotifier.Run();
     private List<Identity> identities;
     private long identityBytes;
     private @Nullable Caller caller;
@@ -351,6 +352,10 @@ final class ConnectedClient {
             ruleNames = ClientNames.forRules(identities, auth);
         }
         return ruleNames;
+    }
+
+    WatchNotifier.Run eventRun() {
+        return eventRun;
     }
 
     PendingQueue<PendingRequest> queue() {

@@ -1,7 +1,5 @@
 package io.quorate.replica.clients;
 
-import io.quorate.model.Acl;
-import io.quorate.model.EventType;
 import io.quorate.model.Identity;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
@@ -36,6 +34,7 @@ final class ConnectedClients {
     private final SessionAdmission admission;
     private final ReplicaClock clock;
     private final Confirmations confirmations;
+    private final WatchNotifier notifier;
     private Watches watches;
     private long identityBytes;
 
@@ -47,6 +46,7 @@ final class ConnectedClients {
         this.audit = audit;
         watches = new Watches(settings.seed());
         confirmations = new Confirmations(context, this);
+        notifier = new WatchNotifier(settings.auth(), outbox, clock, this);
     }
 
     Confirmations confirmations() {
@@ -128,6 +128,7 @@ final class ConnectedClients {
     }
 
     void send(ConnectedClient client, ServerMessage message) {
+        client.eventRun().end();
         if (clock.nowNanos() <= client.sendUntilNanos() || !confirmations.withhold(client, message)) {
             outbox.emit(new Effect.SendToClient(client.connection(), message));
         }
@@ -201,30 +202,9 @@ final class ConnectedClients {
         watches = watches.emptyCopy();
     }
 
-    /// Sends watch events for a change to the watchers that have read permission.
     void triggerWatches(Change change, Zxid zxid) {
-        if (watches.pathCount() == 0) {
-            return;
+        if (watches.pathCount() > 0) {
+            notifier.fire(change, zxid);
         }
-        List<ServerMessage.Notification> created = new ArrayList<>(2);
-        watches.fire(change.type(), change.path(), (watcher, type, path) -> {
-            ConnectedClient client = byConnection.get(new ConnectionId(watcher));
-            if (client != null && settings.auth().allows(change.aclFor(type), Acl.READ, client.identities())) {
-                send(client, sharedNotification(created, type, path, zxid));
-            }
-        });
-    }
-
-    /// Returns the same instance for all watchers of an event, so that it is encoded only once.
-    private static ServerMessage.Notification sharedNotification(
-            List<ServerMessage.Notification> created, EventType type, String path, Zxid zxid) {
-        for (ServerMessage.Notification notification : created) {
-            if (notification.type() == type && notification.path().equals(path)) {
-                return notification;
-            }
-        }
-        ServerMessage.Notification notification = new ServerMessage.Notification(type, path, zxid);
-        created.add(notification);
-        return notification;
     }
 }

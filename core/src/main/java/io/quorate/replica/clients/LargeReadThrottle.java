@@ -6,6 +6,9 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ResponseSize;
 import io.quorate.replica.Event;
+import io.quorate.replica.history.History;
+import io.quorate.tree.LastList;
+import io.quorate.tree.Znode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /// Back-pressure for large reads: defers requests that may have large responses while too many large responses
 /// are still unsent. Later requests of the same client are deferred too, to preserve the session's order.
@@ -24,12 +28,14 @@ final class LargeReadThrottle {
     private static final long LARGE_RESPONSE_BYTES = 1 << 20;
 
     private final ResponseMemory memory;
+    private final History history;
     private final ConnectedClients clients;
 
     /// The deferred requests of each client. Clients are served round-robin, in the order of this map.
     private final Map<ConnectedClient, ArrayDeque<Event.ClientRequest>> deferred = new LinkedHashMap<>();
 
-    LargeReadThrottle(ResponseMemory memory, ConnectedClients clients) {
+    LargeReadThrottle(ResponseMemory memory, History history, ConnectedClients clients) {
+        this.history = history;
         this.memory = memory;
         this.clients = clients;
     }
@@ -48,8 +54,14 @@ final class LargeReadThrottle {
     private boolean lacksMemory(Request request) {
         return switch (request.op()) {
             case MULTI_READ, FILTERED_LIST, LIST_WITH_STATS_AND_DATA, LIST_RECURSIVE -> !memory.isThere();
+            case GET_CHILDREN, GET_CHILDREN2 -> !memory.isThere() && hasManyChildren(request.path());
             default -> false;
         };
+    }
+
+    private boolean hasManyChildren(@Nullable String path) {
+        Znode parent = path == null ? null : history.tree().find(path);
+        return parent != null && parent.childCount() >= LastList.MIN_CHILDREN;
     }
 
     /// Passes deferred requests to `handler`, client by client, as long as response memory is available.
@@ -79,7 +91,7 @@ final class LargeReadThrottle {
     void onResponse(Response response) {
         long bytes = ResponseSize.of(response);
         if (bytes >= LARGE_RESPONSE_BYTES) {
-            memory.taken(bytes);
+            memory.taken(bytes - ResponseSize.ofTreeValues(response));
         }
     }
 

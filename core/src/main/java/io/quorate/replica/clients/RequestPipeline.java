@@ -68,7 +68,7 @@ public final class RequestPipeline {
         memory = new ClientMemory(context, clients);
         handshakes = new SessionHandshakes(context, clients, admission, memory);
         localSessions = context.localSessions();
-        throttle = new LargeReadThrottle(settings.service().reads().room(), clients);
+        throttle = new LargeReadThrottle(settings.service().reads().room(), context.history(), clients);
         replies = new Replies(context, clients, handshakes, audit, throttle, memory);
         rules = new RuleEnforcer(context, clients, this::terminate);
         dispatcher = new RequestDispatcher(context, clients, memory, audit, replies, rules);

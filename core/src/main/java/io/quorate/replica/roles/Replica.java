@@ -386,6 +386,15 @@ public final class Replica {
 
     /// Lists all sessions and watches. This visits each of them, so it is much more expensive than {@link #status()}.
     public SessionsAndWatches sessionsAndWatches() {
+        return sessionsWith(pipeline.listWatches());
+    }
+
+    /// Lists no watch, as there can be millions.
+    public SessionsAndWatches sessions() {
+        return sessionsWith(List.of());
+    }
+
+    private SessionsAndWatches sessionsWith(List<SessionsAndWatches.Watch> watches) {
         boolean hasLocal = context.settings().service().newSessions() != NewSessions.GLOBAL;
         return new SessionsAndWatches(
                 tree(),
@@ -393,7 +402,7 @@ public final class Replica {
                         ? toWallClock(leading.leadership().expiries())
                         : null,
                 hasLocal ? toWallClock(context.localSessions().expiries()) : null,
-                pipeline.listWatches());
+                watches);
     }
 
     public Replication replication() {

@@ -3,6 +3,7 @@ package io.quorate.replica.step;
 import io.quorate.model.ControlCharacters;
 import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
+import io.quorate.protocol.client.WatchEvents;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Effects;
@@ -22,6 +23,10 @@ public final class Outbox implements ElectionOutput {
 
     public void emit(Effect effect) {
         effects.add(effect);
+    }
+
+    public WatchEvents watchEvents() {
+        return effects.watchEvents();
     }
 
     /// Control characters are escaped, because the message may quote a client's input.

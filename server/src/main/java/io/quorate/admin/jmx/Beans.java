@@ -32,6 +32,8 @@ public final class Beans implements AutoCloseable {
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("beans").factory());
 
+    private List<Object> lastCauses = List.of();
+
     /// Null until the first refresh.
     private @Nullable MBeanServer server;
 
@@ -51,6 +53,11 @@ public final class Beans implements AutoCloseable {
         if (scheduler.isShutdown()) {
             return;
         }
+        List<Object> causes = causes();
+        if (causes.equals(lastCauses)) {
+            return;
+        }
+        lastCauses = causes;
         MBeanServer server = beanServer.get();
         this.server = server;
         Map<String, Supplier<Bean>> expectedBeans = expectedBeans();
@@ -70,8 +77,25 @@ public final class Beans implements AutoCloseable {
                 }
             }
         } catch (JMException e) {
+            lastCauses = List.of();
             LOG.warn("Cannot register the JMX beans of this server: {}", e.toString());
         }
+    }
+
+    /// All that the set of beans depends on. Building their names would be most of an idle server's background work.
+    private List<Object> causes() {
+        Status status = stats.status();
+        return List.of(
+                status.state(),
+                status.config(),
+                status.standalone(),
+                status.readOnly(),
+                status.serving(),
+                status.holding(),
+                status.isActive(),
+                stats.learnerSockets().stream().map(PeerSocket::remoteText).toList(),
+                status.counts().connections(),
+                stats.connectionChanges());
     }
 
     private void unregister(String name) throws JMException {

@@ -12,15 +12,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.management.ObjectName;
 
-/// One bean per connected client. The beans are created by the periodic refresh, not on connect, and show the
-/// values of the last refresh. With more than {@link #MAX_BEANS} clients, none are registered.
+/// One bean per connected client. The beans are created by the periodic refresh, not on connect. Their values
+/// are up to a second old. With more than {@link #MAX_BEANS} clients, none are registered.
 final class ConnectionBeans {
     static final int MAX_BEANS = 1000;
 
+    private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final ServerStats stats;
 
-    /// The connections at the last refresh, by bean name.
-    private volatile Map<String, Connections.Row> rows = Map.of();
+    /// An exporter reads each attribute of each bean at once.
+    private Map<SessionId, Connections.Row> rows = Map.of();
+
+    private long listedNanos = System.nanoTime() - MAX_AGE_NANOS;
 
     ConnectionBeans(ServerStats stats) {
         this.stats = stats;
@@ -31,21 +35,28 @@ final class ConnectionBeans {
     /// @param parent the name of the parent bean
     /// @param level the number of parts in that name
     Map<String, Supplier<Bean>> refresh(String parent, int level) {
-        Map<String, Connections.Row> now = new HashMap<>();
+        Map<String, Supplier<Bean>> beans = new HashMap<>();
         if (stats.status().counts().connections() <= MAX_BEANS) {
-            for (Connections.Row row : stats.connections().rows()) {
+            String prefix = "%s,name%d=Connections,name%d=".formatted(parent, level, level + 1);
+            for (Connections.Row row : list().values()) {
                 if (!row.session().equals(SessionId.NONE)) {
-                    now.put(
-                            "%s,name%d=Connections,name%d=%s,name%d=%s"
-                                    .formatted(parent, level, level + 1, host(row), level + 2, row.session()),
-                            row);
+                    beans.put(prefix + host(row) + ",name" + (level + 2) + "=" + row.session(), () -> bean(row));
                 }
             }
         }
-        rows = now;
-        Map<String, Supplier<Bean>> beans = new HashMap<>();
-        now.forEach((name, row) -> beans.put(name, () -> bean(name, row)));
         return beans;
+    }
+
+    private synchronized Map<SessionId, Connections.Row> list() {
+        Map<SessionId, Connections.Row> now = new HashMap<>();
+        stats.connections().rows().forEach(row -> now.put(row.session(), row));
+        rows = now;
+        listedNanos = System.nanoTime();
+        return now;
+    }
+
+    private synchronized Connections.Row current(Connections.Row first) {
+        return (System.nanoTime() - listedNanos < MAX_AGE_NANOS ? rows : list()).getOrDefault(first.session(), first);
     }
 
     private static String host(Connections.Row row) {
@@ -53,8 +64,8 @@ final class ConnectionBeans {
         return row.remote().getAddress() instanceof Inet6Address ? ObjectName.quote(host) : host;
     }
 
-    private Bean bean(String name, Connections.Row first) {
-        Supplier<Connections.Row> row = () -> rows.getOrDefault(name, first);
+    private Bean bean(Connections.Row first) {
+        Supplier<Connections.Row> row = () -> current(first);
         return new Bean("A client's connection")
                 .attribute(
                         "SourceIP",

@@ -53,7 +53,7 @@ record RoleBeans(ServerStats stats) {
                 .ofLong("PacketsReceived", () -> clients().received())
                 .ofLong("PacketsSent", () -> clients().sent())
                 .ofLong("OutstandingRequests", () -> clients().outstanding())
-                .ofLong("NumAliveConnections", () -> clients().rows().size())
+                .ofLong("NumAliveConnections", () -> clients().count())
                 .ofInt("LastClientResponseSize", () ->
                         (int) clients().responses().last())
                 .ofInt("MinClientResponseSize", () ->

@@ -123,7 +123,7 @@ public final class Monitor {
         put("min_latency", latency.minMillis());
         put("packets_received", connections.received());
         put("packets_sent", connections.sent());
-        put("num_alive_connections", connections.rows().size());
+        put("num_alive_connections", connections.count());
         put("outstanding_requests", connections.outstanding());
         put("uptime", stats.uptimeMillis());
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {

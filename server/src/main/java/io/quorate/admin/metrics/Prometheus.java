@@ -133,13 +133,13 @@ public final class Prometheus {
                 default -> {} // Prometheus has no type for text.
             }
         });
-        MetricMetadata metadata = new MetricMetadata(name, name);
+        MetricMetadata metadata = new MetricMetadata(name);
         snapshots.metricSnapshot(
                 summaries.isEmpty()
                         ? new UnknownSnapshot(metadata, numbers)
                         : new SummarySnapshot(metadata, summaries));
         if (!name.endsWith(TOTAL) && series.values().stream().anyMatch(Total.class::isInstance)) {
-            snapshots.metricSnapshot(new UnknownSnapshot(new MetricMetadata(name + TOTAL, name + TOTAL), numbers));
+            snapshots.metricSnapshot(new UnknownSnapshot(new MetricMetadata(name + TOTAL), numbers));
         }
     }
 

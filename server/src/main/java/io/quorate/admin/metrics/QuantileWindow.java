@@ -23,7 +23,7 @@ public final class QuantileWindow {
     private final ServerStats stats;
 
     /// Oldest first. The initial baseline is empty.
-    private final Deque<Map<Series, Distribution.Baseline>> baselines = new ArrayDeque<>();
+    private final Deque<Map<Series, Distribution>> baselines = new ArrayDeque<>();
 
     private volatile boolean isUsed;
 
@@ -37,12 +37,12 @@ public final class QuantileWindow {
         if (!isUsed) {
             return;
         }
-        Map<Series, Distribution.Baseline> now = new HashMap<>();
+        Map<Series, Distribution> now = new HashMap<>();
         Monitor.summaries(stats, stats.connections())
                 .forEach((name, series) -> series.forEach((key, value) -> {
                     if (value instanceof Summary summary
                             && summary.distribution().count() > 0) {
-                        now.put(new Series(name, key), summary.distribution().baseline());
+                        now.put(new Series(name, key), summary.distribution());
                     }
                 }));
         synchronized (this) {
@@ -56,7 +56,7 @@ public final class QuantileWindow {
     /// The part of `all` that was measured within the window.
     synchronized Distribution recent(String name, String key, Distribution all) {
         isUsed = true;
-        Distribution.Baseline baseline = baselines.getFirst().get(new Series(name, key));
+        Distribution baseline = baselines.getFirst().get(new Series(name, key));
         return baseline == null ? all : all.since(baseline);
     }
 }

@@ -81,6 +81,8 @@ public final class FourLetterAnswers implements FourLetterWords {
     private static final Set<String> ANSWERED_ALWAYS = Set.of(
             ConditionJson.WORD, "ruok", "envi", "gtmk", LAST_HOUR, SET_TRACE_MASK, "isro", FourLetters.TELNET_CLOSE);
 
+    private static final Set<String> QUICK = Set.of("ruok", "isro", "gtmk", "srvr", "wchs");
+
     /// What the tools need to know of a dedicated leader; see {@link ConditionJson#DEDICATED_LEADER}.
     private static final List<String> LEADER_WORDS = List.of("srvr", "conf", "mntr", "hash");
 
@@ -101,6 +103,11 @@ public final class FourLetterAnswers implements FourLetterWords {
     @Override
     public boolean allows(String word) {
         return word.equals("srvr") || word.equals(ConditionJson.WORD) || word.equals(RejoinWord.WORD) || isListed(word);
+    }
+
+    @Override
+    public boolean isQuick(String word) {
+        return QUICK.contains(word);
     }
 
     private boolean isListed(String word) {
@@ -175,9 +182,13 @@ public final class FourLetterAnswers implements FourLetterWords {
                 stats.operations().resetConnections();
                 yield "Connection stats reset.\n";
             }
-            case "dump" ->
-                withSessionsAndWatches(listing ->
-                        SessionDump.of(listing, connections, stats.configured().tickMillis()));
+            case "dump" -> {
+                SessionsAndWatches listing = stats.sessions();
+                yield listing == null
+                        ? NOT_SERVING
+                        : SessionDump.of(
+                                listing, connections, stats.configured().tickMillis());
+            }
             case "wchc" ->
                 withSessionsAndWatches(listing -> WatchListing.text(WatchListing.bySession(listing.watches())));
             case "wchp" -> withSessionsAndWatches(listing -> WatchListing.text(WatchListing.byPath(listing.watches())));
@@ -211,7 +222,7 @@ public final class FourLetterAnswers implements FourLetterWords {
         text.append('/').append(latency.maxMillis()).append('\n');
         text.append("Received: ").append(connections.received()).append('\n');
         text.append("Sent: ").append(connections.sent()).append('\n');
-        text.append("Connections: ").append(connections.rows().size()).append('\n');
+        text.append("Connections: ").append(connections.count()).append('\n');
         text.append("Outstanding: ").append(connections.outstanding()).append('\n');
         text.append("Zxid: ").append(status.zxid()).append('\n');
         text.append("Mode: ").append(Mode.of(status)).append('\n');

@@ -10,15 +10,15 @@ public final class ResponseMemoryLimit implements ResponseMemory {
     /// Within this time a reply reaches its connection, which then counts it as unread.
     private static final long IN_TRANSIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /// If no client reads anything for this long, the next reply is allowed anyway. A client that never reads
-    /// must not block the others; it is closed as a slow reader once the total output limit is exceeded.
+    /// If no client reads anything for this long, the next reply is allowed anyway. Clients that never read must not
+    /// block the others until they are closed.
     private static final long MAX_STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final long limitBytes;
     private final LongSupplier nanoClock;
     private LongSupplier unread = () -> 0;
     private long inTransitBytes;
-    private long lastNanos;
+    private long inTransitSinceNanos;
 
     /// The lowest number of unread bytes since the limit was reached, and when it was seen.
     private long minUnreadBytes = Long.MAX_VALUE;
@@ -42,7 +42,7 @@ public final class ResponseMemoryLimit implements ResponseMemory {
     @Override
     public boolean isThere() {
         long now = nanoClock.getAsLong();
-        if (inTransitBytes > 0 && now - lastNanos > IN_TRANSIT_NANOS) {
+        if (inTransitBytes > 0 && now - inTransitSinceNanos > IN_TRANSIT_NANOS) {
             inTransitBytes = 0;
         }
         long bytes = inTransitBytes + unread.getAsLong();
@@ -59,8 +59,10 @@ public final class ResponseMemoryLimit implements ResponseMemory {
 
     @Override
     public void taken(long bytes) {
+        if (inTransitBytes == 0) {
+            inTransitSinceNanos = nanoClock.getAsLong();
+        }
         inTransitBytes += bytes;
-        lastNanos = nanoClock.getAsLong();
         minUnreadBytes = Long.MAX_VALUE;
     }
 }

@@ -144,7 +144,7 @@ record ServerFields(ServerStats stats) {
                 .with("avg_latency", Numbers.rounded(latency.averageMillis()))
                 .with("max_latency", latency.maxMillis())
                 .with("min_latency", latency.minMillis())
-                .with("num_alive_client_connections", connections.rows().size())
+                .with("num_alive_client_connections", connections.count())
                 .with("provider_null", false)
                 .with("uptime", stats.uptimeMillis())
                 .with("auth_failed_count", connections.counters().get("auth_failed_count"))

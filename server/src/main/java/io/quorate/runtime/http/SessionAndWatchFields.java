@@ -19,15 +19,17 @@ record SessionAndWatchFields(ServerStats stats) {
     }
 
     Fields dump() {
-        return withSessionsAndWatches(listing -> {
-            Fields expiries = new Fields();
-            if (listing.expiries() != null) {
-                listing.expiries().forEach((millis, sessions) -> expiries.with(millis, numbers(sessions)));
-            }
-            return new Fields()
-                    .with("expiry_time_to_session_ids", expiries)
-                    .with("session_id_to_ephemeral_paths", numbered(listing.ephemerals()));
-        });
+        SessionsAndWatches listing = stats.sessions();
+        if (listing == null) {
+            return HttpCommands.failed(HttpCommands.NOT_SERVING);
+        }
+        Fields expiries = new Fields();
+        if (listing.expiries() != null) {
+            listing.expiries().forEach((millis, sessions) -> expiries.with(millis, numbers(sessions)));
+        }
+        return new Fields()
+                .with("expiry_time_to_session_ids", expiries)
+                .with("session_id_to_ephemeral_paths", numbered(listing.ephemerals()));
     }
 
     Fields watches() {

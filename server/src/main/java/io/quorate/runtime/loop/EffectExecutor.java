@@ -1,7 +1,6 @@
 package io.quorate.runtime.loop;
 
 import io.quorate.model.Invariant;
-import io.quorate.protocol.client.ServerMessage;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
 import io.quorate.runtime.clients.ClientPortBinding;
@@ -32,6 +31,11 @@ public final class EffectExecutor {
     /// Storage commands are collected until the batch ends. Otherwise the first txn would be flushed alone.
     private final List<Effect.StorageCommand> storageCommands = new ArrayList<>();
 
+    /// The turnover of this batch. No more has left the tree than was logged, plus what the tree has shrunk by.
+    private long turnover;
+
+    private long treeBytes;
+
     /// @param peers null for a standalone server
     /// @param inlineFlushes runs a flush on the replica's thread, after the messages of the batch are sent
     public EffectExecutor(
@@ -60,14 +64,14 @@ public final class EffectExecutor {
         return storage.hasRoom();
     }
 
-    /// The latest time at which {@link #execute(List, boolean)} must be called again, even without new effects.
+    /// The latest time at which {@link #execute(List, long, boolean)} must be called again, even without new effects.
     long wakeAtNanos() {
         return clients.wakeAtNanos();
     }
 
     /// Messages to clients and peers are flushed together at the end.
     @SuppressWarnings("IfChainToSwitch") // the effects of reads and writes must not pay for the general switch
-    void execute(List<Effect> effects, boolean mayFlushInline) {
+    void execute(List<Effect> effects, long nextTreeBytes, boolean mayFlushInline) {
         for (int i = 0; i < effects.size(); i++) {
             Effect effect = effects.get(i);
             if (effect instanceof Effect.SendToClient send) {
@@ -81,6 +85,12 @@ public final class EffectExecutor {
             }
         }
         metrics.endBatch();
+        turnover += Math.max(0, treeBytes - nextTreeBytes);
+        treeBytes = nextTreeBytes;
+        if (turnover > 0) {
+            clients.outputMemory().addTurnover(turnover);
+            turnover = 0;
+        }
         if (mayFlushInline) {
             storage.addOrFlushInline(storageCommands, inlineFlushes);
         } else {
@@ -96,9 +106,6 @@ public final class EffectExecutor {
     }
 
     private void execute(Effect.SendToClient send) {
-        if (send.message() instanceof ServerMessage.Notification notification) {
-            metrics.notified(notification);
-        }
         clients.send(send.connection(), send.message());
     }
 
@@ -109,6 +116,7 @@ public final class EffectExecutor {
 
     private void execute(Effect.Append append) {
         LoggedTxn txn = append.txn();
+        turnover += txn.encoded().length;
         stats.recordLoggedTxn(txn.encoded().length);
         metrics.proposed(txn.zxid());
         metrics.written(txn.txn());
@@ -118,6 +126,11 @@ public final class EffectExecutor {
     private void execute(Effect effect) {
         switch (effect) {
             case Effect.SendToClient send -> execute(send);
+            case Effect.SendEvents(var connection, var run) -> clients.send(connection, run);
+            case Effect.WatchesFired(var events) -> {
+                turnover += events.bytes();
+                metrics.fired(events);
+            }
             case Effect.CloseConnection(var connection, var reason, var detail) ->
                 clients.closeConnection(connection, reason, detail);
 

@@ -188,7 +188,7 @@ public final class ReplicaLoop implements ReplicaAccess {
         stats.publish(now, tree);
         metrics.onStatus(now);
         metrics.onTree(tree);
-        executor.execute(effects.drain(), mayFlushInline);
+        executor.execute(effects.drainPacked(), tree.memoryBytes(), mayFlushInline);
     }
 
     /// Waking too early is harmless, but costs an idle server CPU time.

@@ -5,7 +5,7 @@ import io.quorate.metrics.Metric;
 import io.quorate.metrics.TxnTimes.Stage;
 import io.quorate.model.EventType;
 import io.quorate.model.Zxid;
-import io.quorate.protocol.client.ServerMessage;
+import io.quorate.protocol.client.WatchEvents;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.txn.Txn;
@@ -41,11 +41,6 @@ public final class ReplicaMetrics {
     private long lastLogged;
 
     private int loggedTxns;
-
-    /// The notification that is being sent to watchers, and the number of its recipients so far.
-    private ServerMessage.@Nullable Notification event;
-
-    private int notifiedWatchers;
 
     public ReplicaMetrics(Measurements measurements, LongSupplier nanoClock) {
         this.measurements = measurements;
@@ -194,32 +189,19 @@ public final class ReplicaMetrics {
         }
     }
 
-    /// Records a notification to one watcher.
-    @SuppressWarnings("ReferenceEquality") // all watchers of an event get the same instance
-    void notified(ServerMessage.Notification notification) {
-        if (notification != event) {
-            finishEvent();
-            event = notification;
+    void fired(WatchEvents events) {
+        for (int i = 0; i < events.size(); i++) {
+            measurements.add(watchers(events.get(i).type()), events.receivers(i));
         }
-        notifiedWatchers++;
     }
 
     /// Called after the last effect of a batch.
     void endBatch() {
-        finishEvent();
         if (loggedTxns > 0) {
             measurements.count(leads() ? Metric.PROPOSAL_COUNT : Metric.LEARNER_PROPOSAL_RECEIVED_COUNT, loggedTxns);
             measurements.txnTimes().reached(Stage.LOGGED, lastLogged);
             loggedTxns = 0;
         }
-    }
-
-    private void finishEvent() {
-        if (event != null) {
-            measurements.add(watchers(event.type()), notifiedWatchers);
-        }
-        event = null;
-        notifiedWatchers = 0;
     }
 
     private static Metric watchers(EventType type) {

@@ -354,6 +354,11 @@ public final class LiveServerStats implements ServerStats {
     }
 
     @Override
+    public @Nullable SessionsAndWatches sessions() {
+        return ask(Replica::sessions);
+    }
+
+    @Override
     public List<ClientLoad> clientLoads() {
         return clientSampler.loads();
     }
@@ -393,6 +398,12 @@ public final class LiveServerStats implements ServerStats {
     public Connections connections() {
         ClientListener listener = clients;
         return listener == null ? Connections.NONE : listener.table();
+    }
+
+    @Override
+    public long connectionChanges() {
+        ClientListener listener = clients;
+        return listener == null ? 0 : listener.sessionChanges().get();
     }
 
     @Override

@@ -13,6 +13,8 @@ import io.quorate.model.ErrorCode;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.client.ClientOutput;
+import io.quorate.protocol.client.EventRun;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
@@ -61,6 +63,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private final ResponseDelivery delivery;
     private final IncomingFrames incoming = new IncomingFrames();
     private final UnreadOutput outbox;
+    private final OutputShare share;
     private final ConnectionLimits limits;
     private final ConnectionAccount account;
     private final SilenceTimer silence;
@@ -99,7 +102,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         this.channel = channel;
         this.delivery = delivery;
         this.remote = remote;
-        outbox = new UnreadOutput(channel, listener.waitingOutput());
+        share = new OutputShare(channel, listener.outputMemory(), detail -> close(CloseReason.SLOW_READER, detail));
+        outbox = new UnreadOutput(channel, listener.outputMemory(), share);
         limits = new ConnectionLimits(listener.requestThrottle());
         account = new ConnectionAccount(listener.accounts());
         silence = new SilenceTimer(channel, this::close);
@@ -111,7 +115,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     ResponseBatch openBatch() {
         ResponseBatch open = batch;
         if (open == null) {
-            open = new ResponseBatch(this, System.nanoTime(), Math.min(traffic.outstanding(), TURN_REQUESTS));
+            open = new ResponseBatch(
+                    this,
+                    System.nanoTime(),
+                    listener.outputMemory().turnover(),
+                    Math.min(traffic.outstanding(), TURN_REQUESTS));
             batch = open;
             listener.markPending(this);
         }
@@ -228,7 +236,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         if (!turnScheduled && (write() || dispatch())) {
             scheduleNextTurn();
         }
+        share.report();
         boolean read = (!turnScheduled && mayDispatch()) || phase == Phase.CLOSING || draining;
+        // Such a client sends nothing more as a rule, and each change of `read` costs a system call.
+        read |= (phase == Phase.WORD || phase == Phase.AWAITING_SESSION) && incoming.bytes() == 0;
         read |= pause != null && pause.readAhead(incoming.bytes());
         if (phase == Phase.OPEN && !channel.isWritable() && channel.isActive()) {
             if (incoming.bytes() < BlockedOutput.MAX_AHEAD_BYTES) {
@@ -284,9 +295,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private boolean mayDispatch() {
         return (phase == Phase.FIRST_MESSAGE || phase == Phase.OPEN)
                 && ((outbox.isEmpty() && channel.isWritable())
-                        || (blocked != null
-                                && blocked.isStalled()
-                                && outbox.hasRoom(listener.settings().memory())))
+                        || (blocked != null && blocked.isStalled() && share.hasRoom()))
                 && limits.allowsMore(traffic.outstanding(), account.get())
                 && (pause == null || pause.allows(traffic.outstanding()));
     }
@@ -349,7 +358,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         onLoop(() -> writeWord(letters, answer));
     }
 
-    private void writeWord(int letters, @Nullable String answer) {
+    void writeWord(int letters, @Nullable String answer) {
         if (phase != Phase.WORD) {
             return;
         }
@@ -357,7 +366,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             close(CloseReason.FRAME_LENGTH, "length " + letters + ", which is not a four-letter word either");
             return;
         }
-        var _ = channel.write(Unpooled.copiedBuffer(answer, StandardCharsets.UTF_8));
+        var _ = channel.write(Unpooled.wrappedBuffer(answer.getBytes(StandardCharsets.UTF_8)));
         flushAndClose();
     }
 
@@ -367,18 +376,13 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     ///
     /// @param nowNanos the time at which the requests count as answered
     void accept(ResponseBatch delivered, long nowNanos) {
-        if (phase == Phase.CLOSING || !channel.isActive()) {
+        if (phase == Phase.CLOSING || !channel.isActive() || share.closeIfTooFarBehind()) {
             return;
         }
-        if (!count(delivered, nowNanos)) {
-            TransportSettings.Memory max = listener.settings().memory();
-            close(
-                    CloseReason.SLOW_READER,
-                    "%d bytes wait to be read; the limits are %d for one client, and %d for all"
-                            .formatted(outbox.waitingBytes(), max.outputPerConnection(), max.output()));
-            return;
-        }
+        share.beginBatch(delivered.turnover());
+        delivered.messages().forEach(share::add);
         outbox.add(delivered.messages());
+        count(delivered, nowNanos);
         String client = delivered.client();
         if (client != null) {
             account.rename(client, traffic.outstanding());
@@ -396,25 +400,19 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             if (ending != DisconnectReason.CLOSED_BY_CLIENT && !draining) {
                 // The kernel may hold megabytes more. After these reasons, no last reply is worth waiting for.
                 boolean isUrgent = ending == DisconnectReason.NOT_SERVING || ending == DisconnectReason.SESSION_ENDED;
-                GracefulClose.resetUnlessFlushed(channel, () -> !isUrgent && outbox.waitingBytes() == 0);
+                GracefulClose.resetUnlessFlushed(channel, () -> !isUrgent && outbox.isFlushed());
             }
         }
-        outbox.updateTotal();
         listener.requestThrottle().wake();
     }
 
-    /// Counts the messages as sent and as unread. Stops, and returns false, if the client is too far behind.
-    private boolean count(ResponseBatch delivered, long nowNanos) {
-        TransportSettings.Memory memory = listener.settings().memory();
+    /// Counts the messages as sent.
+    private void count(ResponseBatch delivered, long nowNanos) {
         int outstanding = traffic.outstanding();
         try {
-            for (ServerMessage message : delivered.messages()) {
-                if (outbox.isTooFarBehind(memory)) {
-                    return false;
-                }
-                onMessage(message, outbox.hold(message), delivered.openedNanos(), nowNanos);
+            for (ClientOutput message : delivered.messages()) {
+                onMessage(message, delivered.openedNanos(), nowNanos);
             }
-            return true;
         } finally {
             listener.inFlight().addAndGet(traffic.outstanding() - outstanding);
             account.get().addInFlight(traffic.outstanding() - outstanding);
@@ -422,22 +420,23 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void onMessage(ServerMessage message, long bytes, long repliedNanos, long nowNanos) {
+    private void onMessage(ClientOutput message, long repliedNanos, long nowNanos) {
         switch (message) {
             case ServerMessage.Reply reply -> {
+                long bytes = OutputShare.bytesOf(reply);
                 traffic.moveToFront(reply.xid());
                 limits.onReply(traffic.oldestBytes(), bytes);
                 outbox.largeReply().onQueued(traffic.oldest(), reply.xid(), bytes);
                 onReply(reply, repliedNanos, nowNanos);
             }
-            case ServerMessage.Notification ignored -> {
-                traffic.onNotification();
-                delivery.traffic().onNotification();
-            }
+            case ServerMessage.Notification _ -> onNotifications(1);
+            case EventRun run -> onNotifications(run.selected().cardinality());
             case ServerMessage.Handshake(var response) -> {
                 session = response.session();
                 timeoutMillis = response.timeoutMillis();
                 account.setTimeout(timeoutMillis);
+                share.onSession(timeoutMillis);
+                listener.sessionChanges().incrementAndGet();
                 if (phase == Phase.AWAITING_SESSION) {
                     phase = Phase.OPEN;
                     silence.onSession(timeoutMillis);
@@ -446,6 +445,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
                 onReply(new ServerMessage.Reply(0, zxid, ErrorCode.OK, new Response.Empty()), repliedNanos, nowNanos);
             }
         }
+    }
+
+    private void onNotifications(int count) {
+        traffic.onNotifications(count);
+        delivery.traffic().onNotifications(count);
     }
 
     private void onReply(ServerMessage.Reply reply, long repliedNanos, long nowNanos) {
@@ -474,7 +478,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /// reset, and the client could lose its last replies. Thread-safe.
     void closeAfterReplies() {
         onLoop(() -> {
-            if (!activeWhileDraining && outbox.waitingBytes() == 0) {
+            if (!activeWhileDraining && outbox.isFlushed()) {
                 GracefulClose.closeNow(channel);
             } else if (phase != Phase.CLOSING) {
                 flushAndClose();
@@ -534,6 +538,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
         int[] abandoned = traffic.outstandingBytes();
         if (handshakeDispatched) {
+            listener.sessionChanges().incrementAndGet();
             // Post the requests of the current turn before the disconnect.
             delivery.requestBatch().dispatch(listener.inbox());
             account.release(abandoned.length);

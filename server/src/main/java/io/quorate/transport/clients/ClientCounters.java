@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /// Adds up the traffic of all event loops, throttling and closed connections. The counters have
@@ -29,18 +30,17 @@ public final class ClientCounters {
         this.loops = loops;
     }
 
-    Connections table(List<Connections.Row> rows) {
+    Connections table(int count, Supplier<List<Connections.Row>> rows) {
         Map<OpCode, Distribution> latencies = latencies();
-        Map<String, Object> counters = counters();
-        counters.putAll(OperationCounts.of(LoopTraffic.operations(traffic(), latencies)));
         return new Connections(
+                count,
                 rows,
                 sum(loop -> loop.traffic().received()),
                 sum(loop -> loop.traffic().sent()),
                 listener.requestsInFlight(),
                 latencies,
                 replySizes(),
-                counters,
+                () -> counters(latencies),
                 period.latency(Distribution.of(latencies.values())));
     }
 
@@ -99,7 +99,7 @@ public final class ClientCounters {
     }
 
     /// Returns the counters in display order.
-    private Map<String, Object> counters() {
+    private Map<String, Object> counters(Map<OpCode, Distribution> latencies) {
         Map<String, Object> counters = new LinkedHashMap<>();
         ObjLongConsumer<String> total = (name, value) -> counters.put(name, new Total(value));
         CloseLog closed = listener.closeLog();
@@ -121,7 +121,7 @@ public final class ClientCounters {
         total.accept("large_requests_rejected", closed.countOf(CloseReason.TOO_LARGE_REQUESTS));
         total.accept("request_throttle_wait_count", listener.requestThrottle().waits());
         total.accept("throttled_ops", listener.requestThrottle().refusals());
-        counters.put("waiting_output_bytes", listener.unreadOutputBytes());
+        counters.put("waiting_output_bytes", listener.outputMemory().waitingBytes());
         long all = closed.countOf(CloseReason.values());
         total.accept("connection_drop_count", all);
         total.accept("connections_closed", all);
@@ -130,6 +130,7 @@ public final class ClientCounters {
             byMetric.merge("connections_closed_" + reason.metric(), closed.countOf(reason), Long::sum);
         }
         byMetric.forEach(total::accept);
+        counters.putAll(OperationCounts.of(LoopTraffic.operations(traffic(), latencies)));
         return counters;
     }
 

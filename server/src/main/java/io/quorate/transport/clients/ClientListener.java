@@ -5,7 +5,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.util.concurrent.EventExecutor;
 import io.quorate.metrics.ClientLoad;
@@ -13,7 +12,7 @@ import io.quorate.metrics.Distribution;
 import io.quorate.metrics.MergedPathStats;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
-import io.quorate.protocol.client.ServerMessage;
+import io.quorate.protocol.client.ClientOutput;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.DisconnectReason;
 import io.quorate.transport.DescriptorReserve;
@@ -52,9 +51,6 @@ import org.slf4j.LoggerFactory;
 /// The methods under "sending" are for the replica thread only. They add to the current
 /// batch, and `flush` hands the batch to the event loops. All other methods are thread-safe.
 public final class ClientListener implements AutoCloseable {
-    /// Limits how much output is encoded before the client has read it.
-    private static final WriteBufferWaterMark UNREAD_OUTPUT = new WriteBufferWaterMark(64 << 10, 256 << 10);
-
     private volatile TransportSettings settings;
 
     private final Inbox inbox;
@@ -64,6 +60,7 @@ public final class ClientListener implements AutoCloseable {
     private final ListeningPort defaultPort;
 
     private final AtomicLong lastId = new AtomicLong();
+    private final AtomicLong sessionChanges = new AtomicLong();
     private final Map<ConnectionId, ClientConnection> connections = new ConcurrentHashMap<>();
     private final Map<InetAddress, Integer> perAddress = new ConcurrentHashMap<>();
     private final AtomicInteger total = new AtomicInteger();
@@ -79,7 +76,7 @@ public final class ClientListener implements AutoCloseable {
     private final HandshakeLimiter handshakes;
     private final FirstMessageReader firstMessageReader = new FirstMessageReader(this);
     private final RequestReader requests = new RequestReader(this);
-    private final AtomicLong waitingOutput = new AtomicLong();
+    private final OutputMemory outputMemory;
     private final AtomicLong readAheadBytes = new AtomicLong(ReadPause.TOTAL_AHEAD_BYTES);
 
     private final ResponseDispatcher dispatcher;
@@ -99,6 +96,7 @@ public final class ClientListener implements AutoCloseable {
         this.settings = settings;
         this.inbox = inbox;
         this.words = words;
+        this.outputMemory = new OutputMemory(settings.memory().output());
         this.requestThrottle = new RequestThrottle(settings, inFlight);
         this.slowRequests = new SlowRequestLog(settings.slowMillis());
         this.handshakes = new HandshakeLimiter(settings.connectionThrottle());
@@ -134,7 +132,7 @@ public final class ClientListener implements AutoCloseable {
     Channel bind(InetSocketAddress address, Consumer<SocketChannel> accepted) {
         ServerBootstrap bootstrap = ListenSockets.bootstrap(loops, loops, accepted)
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, UNREAD_OUTPUT);
+                .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, UnreadOutput.LARGE_PIECES);
         if (settings.backlog() >= 0) {
             bootstrap.option(ChannelOption.SO_BACKLOG, settings.backlog());
         }
@@ -144,7 +142,7 @@ public final class ClientListener implements AutoCloseable {
     // ---- sending
 
     /// Queues `message` for the next `flush`, after all earlier messages. Does nothing if the connection is closed.
-    public void send(ConnectionId connection, ServerMessage message) {
+    public void send(ConnectionId connection, ClientOutput message) {
         ClientConnection target = lastRecipient;
         if (target == null || target.id().value() != connection.value()) {
             target = connections.get(connection);
@@ -247,20 +245,23 @@ public final class ClientListener implements AutoCloseable {
 
     // ---- monitoring and administration
 
-    /// A snapshot of all connections and counters. Its cost grows with the number of connections.
     public Connections table() {
         return counters.table(
-                connections.values().stream().map(ClientConnection::row).toList());
+                connections.size(),
+                () -> connections.values().stream().map(ClientConnection::row).toList());
     }
 
-    /// The latencies of {@link #table}, at a cost that does not grow with the number of connections.
     public Map<OpCode, Distribution> latencies() {
         return counters.latencies();
     }
 
-    /// The bytes that all clients together have not read yet, for back-pressure.
-    public long unreadOutputBytes() {
-        return waitingOutput.get();
+    /// Counts how often a connection has got a session, or has closed with one.
+    public AtomicLong sessionChanges() {
+        return sessionChanges;
+    }
+
+    public OutputMemory outputMemory() {
+        return outputMemory;
     }
 
     /// The load of each client since the last call, `seconds` ago. Visits all connections.
@@ -414,11 +415,6 @@ public final class ClientListener implements AutoCloseable {
 
     RequestThrottle requestThrottle() {
         return requestThrottle;
-    }
-
-    /// The bytes that all clients together have not read yet.
-    AtomicLong waitingOutput() {
-        return waitingOutput;
     }
 
     AtomicLong readAheadBytes() {

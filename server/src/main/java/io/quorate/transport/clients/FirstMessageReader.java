@@ -9,6 +9,7 @@ import io.quorate.protocol.client.Request;
 import io.quorate.replica.Event;
 import io.quorate.transport.clients.statistics.CloseReason;
 import io.quorate.transport.tls.Encryption;
+import org.jspecify.annotations.Nullable;
 
 /// Reads the first message of a client: a session handshake or a four-letter word. Runs on the connection's
 /// event loop.
@@ -51,15 +52,23 @@ record FirstMessageReader(ClientListener listener) {
         }
         String word = FourLetters.word(letters, incoming.take(argumentBytes));
         connection.awaitWord();
+        if (listener.words().isQuick(word)) {
+            connection.writeWord(letters, answer(connection, word));
+            return;
+        }
         Thread.ofVirtual().name("four-letter-word").start(() -> {
             String answer = null;
             try {
-                answer = listener.words()
-                        .answer(word, listener.table(), connection.remote().getAddress());
+                answer = answer(connection, word);
             } finally {
                 connection.sendWordReply(letters, answer);
             }
         });
+    }
+
+    private @Nullable String answer(ClientConnection connection, String word) {
+        return listener.words()
+                .answer(word, listener.table(), connection.remote().getAddress());
     }
 
     private void dispatch(ClientConnection connection, byte[] frame) {

@@ -12,12 +12,17 @@ public interface FourLetterWords {
         return true;
     }
 
-    /// Returns the reply, or null for an unknown word, which closes the connection. Runs on its own thread, so
-    /// it may wait for the replica.
+    /// Whether the answer is short and waits for nothing, so that the event loop can give it.
+    default boolean isQuick(String word) {
+        return false;
+    }
+
+    /// Returns the reply, or null for an unknown word, which closes the connection. Unless the word is quick, this
+    /// runs on its own thread, so it may wait for the replica.
     ///
     /// @param word four lower-case letters, or {@link FourLetters#TELNET_CLOSE}; an argument follows after a
     ///     space, as a decimal number or as text
-    /// @param connections a snapshot of this listener's connections
+    /// @param connections those of this listener
     @Nullable
     String answer(String word, Connections connections);
 

@@ -5,17 +5,17 @@ import io.netty.buffer.ByteBufAllocator;
 import io.quorate.metrics.SingleWriterCounter;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ClientCodec;
+import io.quorate.protocol.client.EventRun;
 import io.quorate.protocol.client.ServerMessage;
+import io.quorate.protocol.client.WatchEvents;
 import io.quorate.transport.clients.statistics.SizeStats;
+import java.util.BitSet;
 import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
 
 /// Encodes messages as frames; one instance per event loop. Short frames are collected in an array, and copied to
 /// one buffer of the right size. A notification for many watchers is a single object, and is encoded once per batch.
 final class FrameWriter {
-    /// The most bytes of one frame that are appended per call.
-    private static final int PIECE_BYTES = 64 << 10;
-
     /// Enough for the short frames of a turn, unless one is far longer than its estimate.
     private static final int MAX_RETAINED_BYTES = 256 << 10;
 
@@ -49,6 +49,22 @@ final class FrameWriter {
         }
     }
 
+    /// Adds the events of `run` from the index `from` on, until the short frames have `enoughBytes`.
+    ///
+    /// @return the index from which to continue; 0 if the run is complete
+    int addEvents(EventRun run, int from, int enoughBytes) {
+        WatchEvents.Frames frames = run.events().frames();
+        BitSet selected = run.selected();
+        int next = selected.nextSetBit(from);
+        while (next >= 0 && shortFrames.size() < enoughBytes) {
+            int before = shortFrames.size();
+            int end = frames.write(next, selected.nextClearBit(next), shortFrames, enoughBytes);
+            notifiedBytes.add(shortFrames.size() - before - (long) Integer.BYTES * (end - next));
+            next = selected.nextSetBit(end);
+        }
+        return Math.max(0, next);
+    }
+
     int shortFrameBytes() {
         return shortFrames.size();
     }
@@ -64,7 +80,7 @@ final class FrameWriter {
     /// @param offset the result of the previous call for this message; 0 for the first call
     /// @return how many bytes of the message have been appended so far; 0 if it is complete
     @SuppressWarnings("ReferenceEquality") // comparing messages costs more than encoding again
-    int append(ServerMessage message, int offset, ByteBuf out) {
+    int append(ServerMessage message, int offset, int pieceBytes, ByteBuf out) {
         if (encoded != message || !window.contains(offset)) {
             encode(message, offset);
         }
@@ -73,7 +89,7 @@ final class FrameWriter {
             out.writeInt(frameBytes);
             replySizes.add(frameBytes);
         }
-        int piece = window.length(offset, PIECE_BYTES);
+        int piece = window.length(offset, pieceBytes);
         out.writeBytes(window.bytes(), window.index(offset), piece);
         return offset + piece == frameBytes ? 0 : offset + piece;
     }

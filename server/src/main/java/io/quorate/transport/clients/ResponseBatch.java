@@ -1,5 +1,6 @@
 package io.quorate.transport.clients;
 
+import io.quorate.protocol.client.ClientOutput;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.DisconnectReason;
 import java.util.ArrayDeque;
@@ -12,21 +13,23 @@ final class ResponseBatch {
 
     private final ClientConnection connection;
     private final long openedNanos;
-    private final ArrayDeque<ServerMessage> messages;
+    private final long turnover;
+    private final ArrayDeque<ClientOutput> messages;
     private @Nullable DisconnectReason closeReason;
     private String detail = "";
     private boolean onlyReplies = true;
     private @Nullable String client;
     private long pauseUntilNanos = NO_PAUSE;
 
-    ResponseBatch(ClientConnection connection, long openedNanos, int expectedMessages) {
+    ResponseBatch(ClientConnection connection, long openedNanos, long turnover, int expectedMessages) {
+        this.turnover = turnover;
         this.messages = new ArrayDeque<>(Math.max(1, expectedMessages));
         this.connection = connection;
         this.openedNanos = openedNanos;
     }
 
     /// Ignores messages after {@link #closeAfter}, as the connection is closing.
-    void add(ServerMessage message) {
+    void add(ClientOutput message) {
         if (closeReason == null) {
             messages.add(message);
             onlyReplies &= message instanceof ServerMessage.Reply;
@@ -61,6 +64,11 @@ final class ResponseBatch {
         return pauseUntilNanos;
     }
 
+    /// That of the {@link OutputMemory} before the first message.
+    long turnover() {
+        return turnover;
+    }
+
     long openedNanos() {
         return openedNanos;
     }
@@ -74,7 +82,7 @@ final class ResponseBatch {
         return connection;
     }
 
-    ArrayDeque<ServerMessage> messages() {
+    ArrayDeque<ClientOutput> messages() {
         return messages;
     }
 

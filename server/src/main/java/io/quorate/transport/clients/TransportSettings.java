@@ -45,21 +45,17 @@ public record TransportSettings(
 
     /// The memory that clients may use on this server, in bytes.
     ///
-    /// @param outputPerConnection the maximum unread output of one client; above it, the connection is closed
-    /// @param output the maximum unread output of all clients; above it, slow readers are closed
+    /// @param output the limit of the {@link OutputMemory}
     /// @param largeRequests the maximum size of large requests arriving or in flight; above it, further ones wait.
     ///     Medium requests may take as much again
-    public record Memory(long outputPerConnection, long output, long largeRequests) {
-        private static final long MAX_PER_CONNECTION = 128L << 20;
-
+    public record Memory(long output, long largeRequests) {
         /// Until a write is committed, each server holds it twice, and the collector may waste as much again. The
         /// writes of all servers add up.
         private static final int REQUEST_SHARE = 32;
 
         public static Memory forThisHeap() {
             long heapBytes = Runtime.getRuntime().maxMemory();
-            long unsentBytes = DirectMemory.limitBytes() / 4;
-            return new Memory(Math.min(MAX_PER_CONNECTION, unsentBytes), unsentBytes, heapBytes / REQUEST_SHARE);
+            return new Memory(DirectMemory.limitBytes() / 4, heapBytes / REQUEST_SHARE);
         }
     }
 

@@ -1,13 +1,13 @@
 package io.quorate.transport.clients;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.SocketChannel;
-import io.quorate.protocol.client.ResponseSize;
+import io.quorate.protocol.client.ClientOutput;
+import io.quorate.protocol.client.EventRun;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.transport.accounts.ClientAccount;
 import java.util.ArrayDeque;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// The output that one client has not read yet. Messages are encoded only when the socket is writable. So
@@ -17,42 +17,33 @@ final class UnreadOutput {
     /// After about this many bytes, the connection yields to the others.
     private static final int TURN_BYTES = 64 << 10;
 
-    /// A client with less unread output is never closed because of the global limit.
-    private static final int SLOW_READER_MIN_BYTES = 256 << 10;
+    /// Limits how much output is encoded before the client has read it. A piece has a quarter of the high mark, so
+    /// that only a full socket makes the channel unwritable.
+    static final WriteBufferWaterMark LARGE_PIECES = new WriteBufferWaterMark(TURN_BYTES, 4 * TURN_BYTES);
 
-    private static final int MESSAGE_BYTES = 100;
+    private static final WriteBufferWaterMark SMALL_PIECES = new WriteBufferWaterMark(4 << 10, 16 << 10);
 
     private final SocketChannel channel;
-
-    /// The sum over all connections.
-    private final AtomicLong total;
+    private final OutputMemory memory;
+    private final OutputShare share;
 
     /// Null instead of empty. It is the queue of the oldest batch, which saves a copy of each message.
-    private @Nullable ArrayDeque<ServerMessage> messages;
+    private @Nullable ArrayDeque<ClientOutput> messages;
 
-    /// How many bytes of the first message have been written, if it is long.
+    /// How much of the first message has been written: bytes of a long reply, or the index in a run of events.
     private int firstMessageOffset;
 
     private final LargeReply largeReply = new LargeReply();
-
-    private long heldBytes;
-    private long countedBytes;
     private boolean writing;
 
-    UnreadOutput(SocketChannel channel, AtomicLong total) {
+    UnreadOutput(SocketChannel channel, OutputMemory memory, OutputShare share) {
         this.channel = channel;
-        this.total = total;
+        this.memory = memory;
+        this.share = share;
     }
 
-    /// Counts a message that is about to be added, and returns its size.
-    long hold(ServerMessage message) {
-        long bytes = estimateBytes(message);
-        heldBytes += bytes;
-        return bytes;
-    }
-
-    /// Takes ownership of `more`, whose messages have been counted with {@link #hold}.
-    void add(ArrayDeque<ServerMessage> more) {
+    /// Takes ownership of `more`, whose messages have been added to the {@link OutputShare}.
+    void add(ArrayDeque<ClientOutput> more) {
         if (messages != null) {
             messages.addAll(more);
         } else if (!more.isEmpty()) {
@@ -68,24 +59,9 @@ final class UnreadOutput {
         return messages == null;
     }
 
-    /// The size of the unread output, encoded or not.
-    long waitingBytes() {
-        ChannelOutboundBuffer written = channel.unsafe().outboundBuffer();
-        return heldBytes + (written == null ? 0 : written.totalPendingWriteBytes());
-    }
-
-    /// Whether this client exceeds its own limit, or is a slow reader while the global limit is exceeded.
-    boolean isTooFarBehind(TransportSettings.Memory limits) {
-        long waiting = waitingBytes();
-        return waiting > limits.outputPerConnection()
-                || (waiting > SLOW_READER_MIN_BYTES && total.get() > limits.output());
-    }
-
-    /// Whether the replies to more requests would stay within this client's limit, and leave room for other
-    /// clients.
-    boolean hasRoom(TransportSettings.Memory limits) {
-        return waitingBytes() + 2L * ConnectionLimits.REPLY_WINDOW_BYTES < limits.outputPerConnection()
-                && total.get() < limits.output() / 2;
+    /// Whether the socket has taken all output.
+    boolean isFlushed() {
+        return messages == null && share.encodedBytes() == 0;
     }
 
     /// Writes and flushes while the socket is writable, for at most one turn.
@@ -94,13 +70,16 @@ final class UnreadOutput {
     boolean write(FrameWriter writer, ClientAccount account) {
         if (writing || messages == null) {
             // A flush can fire a writability event, which calls this method again.
-            updateTotal();
             return false;
         }
         writing = true;
+        WriteBufferWaterMark pieces = memory.hasMuchEncoded() ? SMALL_PIECES : LARGE_PIECES;
+        if (channel.config().getWriteBufferLowWaterMark() != pieces.low()) {
+            channel.config().setWriteBufferWaterMark(pieces);
+        }
         int turn = 0;
-        while ((turn < TURN_BYTES || firstMessageOffset > 0) && messages != null && channel.isWritable()) {
-            ByteBuf out = encodeNext(messages, writer);
+        while (messages != null && (turn < TURN_BYTES || isWithinReply(messages)) && channel.isWritable()) {
+            ByteBuf out = encodeNext(messages, writer, pieces.low());
             if (messages.isEmpty()) {
                 messages = null;
             }
@@ -109,67 +88,68 @@ final class UnreadOutput {
         }
         writing = false;
         account.onWritten(turn);
-        updateTotal();
+        if (turn > 0) {
+            share.onProgress();
+        }
         return messages != null && channel.isWritable();
     }
 
-    /// Returns the short messages at the head of the queue, up to about one turn, or the next piece of a long one.
-    private ByteBuf encodeNext(ArrayDeque<ServerMessage> queue, FrameWriter writer) {
-        writer.beginShortFrames();
-        while (!queue.isEmpty() && writer.shortFrameBytes() < TURN_BYTES) {
-            long bytes = estimateBytes(queue.element());
-            if (bytes > TURN_BYTES && queue.element() instanceof ServerMessage.Reply) {
-                break;
-            }
-            writer.addShortFrame(queue.remove());
-            heldBytes -= bytes;
-        }
-        return writer.shortFrameBytes() > 0 ? writer.shortFrames(channel.alloc()) : nextPiece(queue, writer);
+    /// After a turn of another connection, the reply would have to be encoded again.
+    private boolean isWithinReply(ArrayDeque<ClientOutput> queue) {
+        return firstMessageOffset > 0 && queue.element() instanceof ServerMessage.Reply;
     }
 
-    private ByteBuf nextPiece(ArrayDeque<ServerMessage> queue, FrameWriter writer) {
+    /// Returns about one piece of short messages from the head of the queue, or the next piece of a long one.
+    private ByteBuf encodeNext(ArrayDeque<ClientOutput> queue, FrameWriter writer, int pieceBytes) {
+        writer.beginShortFrames();
+        while (!queue.isEmpty() && writer.shortFrameBytes() < pieceBytes && !isWithinReply(queue)) {
+            ClientOutput next = queue.element();
+            if (next instanceof ServerMessage.Reply reply) {
+                if (OutputShare.bytesOf(reply) > pieceBytes) {
+                    break;
+                }
+                writer.addShortFrame(reply);
+            } else if (next instanceof EventRun run) {
+                firstMessageOffset = writer.addEvents(run, firstMessageOffset, pieceBytes);
+            } else {
+                writer.addShortFrame((ServerMessage) next);
+            }
+            removeIfWritten(queue);
+        }
+        return writer.shortFrameBytes() > 0
+                ? writer.shortFrames(channel.alloc())
+                : nextPiece(queue, writer, pieceBytes);
+    }
+
+    private ByteBuf nextPiece(ArrayDeque<ClientOutput> queue, FrameWriter writer, int pieceBytes) {
+        ServerMessage.Reply reply = (ServerMessage.Reply) queue.element();
         ByteBuf out = channel.alloc().buffer();
         try {
             boolean isFirst = firstMessageOffset == 0;
-            firstMessageOffset = writer.append(queue.element(), firstMessageOffset, out);
-            if (isFirst && queue.element() instanceof ServerMessage.Reply reply) {
+            firstMessageOffset = writer.append(reply, firstMessageOffset, pieceBytes, out);
+            if (isFirst) {
                 largeReply.onSent(reply.xid(), out.getInt(0));
             }
         } catch (RuntimeException | OutOfMemoryError e) {
             out.release();
             throw e;
         }
-        if (firstMessageOffset == 0) {
-            heldBytes -= estimateBytes(queue.remove());
-        }
+        removeIfWritten(queue);
         return out;
     }
 
-    /// Updates this connection's share of the total over all connections.
-    void updateTotal() {
-        long now = waitingBytes();
-        if (now != countedBytes) {
-            total.addAndGet(now - countedBytes);
-            countedBytes = now;
+    private void removeIfWritten(ArrayDeque<ClientOutput> queue) {
+        if (firstMessageOffset == 0) {
+            share.remove(queue.remove());
         }
     }
 
     /// Discards the output of a closed connection.
     void discard() {
-        messages = null;
-        heldBytes = 0;
-        total.addAndGet(-countedBytes);
-        countedBytes = 0;
-    }
-
-    /// Estimates the memory that a message uses.
-    private static long estimateBytes(ServerMessage message) {
-        return MESSAGE_BYTES
-                + switch (message) {
-                    case ServerMessage.Reply reply -> ResponseSize.of(reply.body());
-                    case ServerMessage.Notification notification ->
-                        notification.path().length();
-                    case ServerMessage.Handshake ignored -> 0;
-                };
+        if (messages != null) {
+            messages.forEach(share::remove);
+            messages = null;
+        }
+        share.report();
     }
 }

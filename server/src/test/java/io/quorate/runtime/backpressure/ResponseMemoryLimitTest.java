@@ -27,6 +27,15 @@ final class ResponseMemoryLimitTest {
     }
 
     @Test
+    void aSteadyFlowOfRepliesDoesNotAddUp() {
+        for (int i = 0; i < 20; i++) {
+            assertThat(answers.isThere()).isTrue();
+            answers.taken(10);
+            pass(50);
+        }
+    }
+
+    @Test
     void largeReadsWaitWhileClientsMakeProgress() {
         for (unreadBytes = 200; unreadBytes >= 100; unreadBytes--) {
             assertThat(answers.isThere()).isFalse();

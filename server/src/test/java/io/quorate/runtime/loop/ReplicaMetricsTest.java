@@ -14,6 +14,7 @@ import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.client.ServerMessage;
+import io.quorate.protocol.client.WatchEvents;
 import io.quorate.protocol.peer.PeerMessage;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.protocol.txn.Txn;
@@ -145,11 +146,11 @@ final class ReplicaMetricsTest {
     void itCountsTheWatchersOfEachEvent() {
         var created = new ServerMessage.Notification(EventType.CREATED, "/a", Zxid.of(1, 1));
         var deleted = new ServerMessage.Notification(EventType.DELETED, "/a", Zxid.of(1, 2));
-        for (int i = 0; i < 3; i++) {
-            replicaMetrics.notified(created);
-        }
-        replicaMetrics.notified(deleted);
-        replicaMetrics.endBatch();
+        WatchEvents events = new WatchEvents();
+        events.add(created);
+        events.add(deleted);
+        List.of(0, 0, 0, 1).forEach(events::countReceiver);
+        replicaMetrics.fired(events);
         assertThat(measured.distributionOf(Metric.NODE_CREATED_WATCH_COUNT).max())
                 .isEqualTo(3);
         assertThat(measured.distributionOf(Metric.NODE_DELETED_WATCH_COUNT).max())

@@ -23,8 +23,7 @@ final class ClientInterleavingsTest {
     private static final int LARGE_BYTES = RequestThrottle.LARGE_BYTES + 1;
 
     /// There is memory for one large request.
-    private final TransportSettings settings =
-            TestLimits.of(new TransportSettings.Memory(1 << 20, 1 << 20, LARGE_BYTES));
+    private final TransportSettings settings = TestLimits.of(new TransportSettings.Memory(1 << 20, LARGE_BYTES));
 
     @Test
     void repliesReachTheirLoopInOrder() {

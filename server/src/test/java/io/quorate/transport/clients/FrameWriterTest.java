@@ -53,7 +53,7 @@ final class FrameWriterTest {
         while (!done[0] || !done[1]) {
             for (int i = 0; i < 2; i++) {
                 for (int piece = 0; piece < pieces && !done[i]; piece++) {
-                    offsets[i] = writer.append(messages[i], offsets[i], out[i]);
+                    offsets[i] = writer.append(messages[i], offsets[i], 64 << 10, out[i]);
                     done[i] = offsets[i] == 0;
                 }
             }

@@ -14,8 +14,7 @@ import org.junit.jupiter.api.Test;
 class RequestThrottleTest {
     private static final long OUTPUT_BYTES = 64 << 20;
 
-    private final TransportSettings settings =
-            TestLimits.of(new TransportSettings.Memory(OUTPUT_BYTES, OUTPUT_BYTES, OUTPUT_BYTES));
+    private final TransportSettings settings = TestLimits.of(new TransportSettings.Memory(OUTPUT_BYTES, OUTPUT_BYTES));
     private final AtomicInteger inFlight = new AtomicInteger();
 
     @Test

@@ -61,9 +61,8 @@ public final class ConnectionTraffic {
         return (oldest + distance) & (startedNanos.length - 1);
     }
 
-    /// Counts a watch notification.
-    public void onNotification() {
-        sent++;
+    public void onNotifications(int count) {
+        sent += count;
     }
 
     /// Makes the request with this xid the oldest. The reply to credentials or to a ping can overtake others.

@@ -6,35 +6,31 @@ import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import java.net.InetSocketAddress;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A snapshot of the client connections and their statistics.
+/// The client connections and their statistics.
 ///
 /// @param received packets since the start or the last reset, including closed connections; likewise `sent` and
 ///     `latencies`
 /// @param latencies per operation that has occurred, in microseconds
 /// @param responses the reply sizes in the same period
-/// @param counters further client metrics by name, in display order: `Total`s, `Long`s, `Double`s, and
+/// @param rowsNow lists the connections at each call, at a cost that grows with their number
+/// @param countersNow likewise, further client metrics by name, in display order: `Total`s, `Long`s, `Double`s, and
 ///     `Distribution`s of sizes
 /// @param latency over all operations; an operator can reset it without resetting `latencies`
 public record Connections(
-        List<Row> rows,
+        int count,
+        Supplier<List<Row>> rowsNow,
         long received,
         long sent,
         int outstanding,
         Map<OpCode, Distribution> latencies,
         Sizes responses,
-        Map<String, Object> counters,
+        Supplier<Map<String, Object>> countersNow,
         Latency latency) {
-    public Connections {
-        rows = List.copyOf(rows);
-        latencies = Map.copyOf(latencies);
-        counters = Collections.unmodifiableMap(new LinkedHashMap<>(counters));
-    }
 
     /// With the latency over all of `latencies`.
     public Connections(
@@ -46,13 +42,14 @@ public record Connections(
             Sizes responses,
             Map<String, Object> counters) {
         this(
-                rows,
+                rows.size(),
+                () -> rows,
                 received,
                 sent,
                 outstanding,
                 latencies,
                 responses,
-                counters,
+                () -> counters,
                 Latency.of(Distribution.of(latencies.values())));
     }
 
@@ -60,6 +57,14 @@ public record Connections(
 
     /// The statistics before the client port is open.
     public static final Connections NONE = new Connections(List.of(), 0, 0, 0, Map.of(), Sizes.NONE, Map.of());
+
+    public List<Row> rows() {
+        return rowsNow.get();
+    }
+
+    public Map<String, Object> counters() {
+        return countersNow.get();
+    }
 
     /// Returns the latency of either reads or writes, in microseconds.
     public Distribution latency(boolean ofWrites) {

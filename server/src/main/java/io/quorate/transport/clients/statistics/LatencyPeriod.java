@@ -8,15 +8,16 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param start null if the period begins with the histograms
 /// @param startOfMax likewise, for the maximum
-public record LatencyPeriod(Distribution.@Nullable Baseline start, Distribution.@Nullable Baseline startOfMax) {
+public record LatencyPeriod(
+        @Nullable Distribution start, @Nullable Distribution startOfMax) {
     public static final LatencyPeriod WHOLE = new LatencyPeriod(null, null);
 
     public static LatencyPeriod after(Distribution all) {
-        return new LatencyPeriod(all.baseline(), all.baseline());
+        return new LatencyPeriod(all, all);
     }
 
     public LatencyPeriod withMaxAfter(Distribution all) {
-        return new LatencyPeriod(start, all.baseline());
+        return new LatencyPeriod(start, all);
     }
 
     public Connections.Latency latency(Distribution all) {

@@ -39,9 +39,8 @@ public final class LoopTraffic {
         receivedBytes.add(bytes);
     }
 
-    /// Counts a watch notification.
-    public void onNotification() {
-        sent.add(1);
+    public void onNotifications(int count) {
+        sent.add(count);
     }
 
     public void onReply(Request request, ServerMessage.Reply reply, long latencyNanos) {
@@ -98,12 +97,11 @@ public final class LoopTraffic {
     public static Map<OpCode, Distribution> latencies(Collection<LoopTraffic> loops) {
         Map<OpCode, Distribution> all = new EnumMap<>(OpCode.class);
         for (OpCode op : OpCode.values()) {
-            List<Distribution> parts = loops.stream()
-                    .map(loop -> loop.latency(op).snapshot())
-                    .filter(part -> part.count() > 0)
-                    .toList();
-            if (!parts.isEmpty()) {
-                all.put(op, Distribution.of(parts));
+            for (LoopTraffic loop : loops) {
+                Distribution part = loop.latency(op).snapshot();
+                if (part.count() > 0) {
+                    all.merge(op, part, (one, other) -> Distribution.of(List.of(one, other)));
+                }
             }
         }
         return all;

@@ -313,6 +313,7 @@ final class InProcessServer {
             case Effect.EvaluateSaslToken token -> Objects.requireNonNull(sasl).evaluate(token);
             case Effect.EndSaslExchange(var connection) ->
                 Objects.requireNonNull(sasl).end(connection);
+            case Effect.Packed ignored -> throw Invariant.violation("the effects are unpacked: %s", effect);
             case Effect.SearchLog ignored ->
                 throw Invariant.violation("a test server does not synchronize from the log: %s", effect);
             case Effect.SendLog ignored ->

@@ -306,6 +306,7 @@ public final class ZabChecker implements SimulationListener {
                     Effect.EvaluateSaslToken _,
                     Effect.EndSaslExchange _,
                     Effect.NameClient _,
+                    Effect.Packed _,
                     Effect.PauseReading _,
                     Effect.AcceptLearners _,
                     Effect.AcceptObservers _,

@@ -461,6 +461,7 @@ final class ServerProcess {
                                 ProgressFile.contentOf(progress));
             case Effect.PauseReading(var connection, long untilNanos) ->
                 connections.pause(connection, machine.clock().worldNanos(untilNanos));
+            case Effect.Packed _ -> throw new IllegalStateException("the effects are unpacked: " + effect);
             case Effect.Report _, Effect.NameClient _ -> {
                 // Only for logs and statistics.
             }

@@ -15,6 +15,10 @@
   <name>Quorate :: benchmark</name>
   <description>Runs the same workloads on Quorate and on Apache ZooKeeper.</description>
 
+  <properties>
+    <apache.groups>org.apache.zookeeper,org.apache.yetus,io.netty,io.dropwizard.metrics,org.xerial.snappy,org.slf4j,ch.qos.logback</apache.groups>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
@@ -58,13 +62,24 @@
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
     </dependency>
+    <!-- ZooKeeper needs these two, also to write the files for the survey's toolkits. -->
+    <dependency>
+      <groupId>io.dropwizard.metrics</groupId>
+      <artifactId>metrics-core</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.xerial.snappy</groupId>
+      <artifactId>snappy-java</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-apache</artifactId>
       <scope>test</scope>
     </dependency>
 
-    <!-- Only for the copy below. ZooKeeper uses Netty for TLS, and Netty needs the transports for epoll. -->
+    <!-- Only for the copies below. ZooKeeper uses Netty for TLS, and Netty needs the transports for epoll. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-classes-epoll</artifactId>
@@ -83,13 +98,14 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>io.dropwizard.metrics</groupId>
-      <artifactId>metrics-core</artifactId>
+      <groupId>org.apache.zookeeper</groupId>
+      <artifactId>zookeeper-prometheus-metrics</artifactId>
+      <version>${zookeeper.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.xerial.snappy</groupId>
-      <artifactId>snappy-java</artifactId>
+      <groupId>commons-cli</groupId>
+      <artifactId>commons-cli</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -126,8 +142,22 @@
             </goals>
             <configuration>
               <includeScope>test</includeScope>
-              <includeGroupIds>org.apache.zookeeper,org.apache.yetus,io.netty,io.dropwizard.metrics,org.xerial.snappy,org.slf4j,ch.qos.logback</includeGroupIds>
+              <includeGroupIds>${apache.groups}</includeGroupIds>
+              <excludeArtifactIds>zookeeper-prometheus-metrics</excludeArtifactIds>
               <outputDirectory>${project.build.directory}/apache</outputDirectory>
+            </configuration>
+          </execution>
+          <!-- target/apache/complete/: for the survey, also the libraries of the HTTP ports and of the commands -->
+          <execution>
+            <id>apache-complete</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>test</includeScope>
+              <includeGroupIds>${apache.groups},org.eclipse.jetty,jakarta.servlet,com.fasterxml.jackson,io.prometheus,org.apache.datasketches,commons-cli,commons-io</includeGroupIds>
+              <outputDirectory>${project.build.directory}/apache/complete</outputDirectory>
             </configuration>
           </execution>
         </executions>

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
 
 /// `quorate bench`. Exit codes: 0, all replies were correct; 1, a reply was wrong or the run failed; 2, invalid
 /// options.
@@ -31,6 +32,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         usageHelpAutoWidth = true,
         sortOptions = false,
+        subcommands = SurveyCommand.class,
         description =
                 "Runs the same workloads on Quorate and on other servers, on this machine, and compares the results.",
         footer = {
@@ -107,6 +109,7 @@ public final class BenchmarkMain implements Callable<Integer> {
 
     @Option(
             names = "--data",
+            scope = ScopeType.INHERIT,
             paramLabel = "DIR",
             description = "Directory for the servers' data, which is removed at the end"
                     + " (default: tests/benchmark/target/data).")
@@ -115,6 +118,7 @@ public final class BenchmarkMain implements Callable<Integer> {
     /// The default is below the ephemeral ports, so that an outgoing connection cannot take a reserved port.
     @Option(
             names = "--ports",
+            scope = ScopeType.INHERIT,
             paramLabel = "FIRST-LAST",
             split = "-",
             description = "Port range for the servers, with at least 100 ports" + " (default: 20000-29999).")
@@ -122,9 +126,10 @@ public final class BenchmarkMain implements Callable<Integer> {
 
     @Option(
             names = "--results",
+            scope = ScopeType.INHERIT,
             paramLabel = "DIR",
-            description = "Directory for the JSON result file (default: tests/benchmark/target/results).")
-    private Path results = Path.of("tests/benchmark/target/results");
+            description = "Directory for the result file (default: tests/benchmark/target/results).")
+    Path results = Path.of("tests/benchmark/target/results");
 
     @Option(
             names = "--page",
@@ -160,7 +165,7 @@ public final class BenchmarkMain implements Callable<Integer> {
     private List<String> builds = new ArrayList<>();
 
     @Option(names = "--apache", hidden = true, description = "The jars of Apache's server.")
-    private Path apacheLibraries = Path.of("");
+    Path apacheLibraries = Path.of("");
 
     public static void main(String[] arguments) {
         var command = new CommandLine(new BenchmarkMain())
@@ -237,20 +242,20 @@ public final class BenchmarkMain implements Callable<Integer> {
                 : pace.withDefaults().options().strip();
     }
 
-    private static final class InvalidOption extends Exception {
+    static final class InvalidOption extends Exception {
 
         InvalidOption(String message) {
             super(message);
         }
     }
 
-    private static void checkRange(String option, @Nullable Integer value, int min, int max) throws InvalidOption {
+    static void checkRange(String option, @Nullable Integer value, int min, int max) throws InvalidOption {
         if (value != null && (value < min || value > max)) {
             throw new InvalidOption(option + " is " + value + "; expected " + min + " to " + max + ".");
         }
     }
 
-    private void checkPorts() throws InvalidOption {
+    void checkPorts() throws InvalidOption {
         boolean ok = ports.size() == 2
                 && ports.getFirst() > 0
                 && ports.getLast() < 1 << 16
@@ -320,14 +325,23 @@ public final class BenchmarkMain implements Callable<Integer> {
         return page == null ? results.resolve("page") : page;
     }
 
-    private boolean run(List<Step> steps, Optional<ServerUnderTest.Etcd> etcd, @Nullable RunResult other)
-            throws IOException {
+    ServerProcesses newProcesses() throws IOException {
         Path directory = data.toAbsolutePath()
                 .resolve("benchmark-" + ProcessHandle.current().pid());
-        try (var processes = new ServerProcesses(directory, ports.getFirst(), ports.getLast())) {
-            // Ctrl-C exits without closing the resources of this block.
-            Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(processes::close));
-            RunConditions conditions = RunConditions.now(directory, ServerUnderTest.userOptions(), pace());
+        var processes = new ServerProcesses(directory, ports.getFirst(), ports.getLast());
+        // Ctrl-C exits without closing the caller's resources.
+        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(processes::close));
+        return processes;
+    }
+
+    RunConditions conditions(String pace) throws IOException {
+        return RunConditions.now(data, ServerUnderTest.userOptions(), pace);
+    }
+
+    private boolean run(List<Step> steps, Optional<ServerUnderTest.Etcd> etcd, @Nullable RunResult other)
+            throws IOException {
+        try (ServerProcesses processes = newProcesses()) {
+            RunConditions conditions = conditions(pace());
             String started = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
             List<Deployment> deployments = Stream.concat(plain(processes).stream(), etcd.stream())
                     .flatMap(candidate -> Stream.concat(
@@ -380,6 +394,11 @@ public final class BenchmarkMain implements Callable<Integer> {
                 deployment.candidate().name(),
                 deployment.candidate().settings().isEmpty() ? deployment.version() : ""));
         return versions;
+    }
+
+    /// The installation that holds the jars of this checkout's build. A copy would need new AOT caches.
+    Path ownBuild() {
+        return Path.of(builds.get(2), "..").toAbsolutePath().normalize();
     }
 
     /// The servers with default settings.

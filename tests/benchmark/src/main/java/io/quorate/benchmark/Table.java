@@ -59,7 +59,8 @@ final class Table<R> {
     }
 
     private String fixedWidth(String label, Function<Column<R>, String> cell) {
-        var line = new StringBuilder(String.format("%-34s", label));
+        int labelWidth = lines.stream().mapToInt(each -> each.label.length()).reduce(34, Math::max);
+        var line = new StringBuilder(String.format("%-" + labelWidth + "s", label));
         used().forEach(column -> {
             int width = cells(column).mapToInt(String::length).reduce(column.head.length(), Math::max);
             line.append(String.format("  %" + width + "s", cell.apply(column)));

@@ -62,8 +62,14 @@ public final class Ensemble {
     /// port before its server binds it.
     public static Ensemble start(ServerUnderTest candidate, EnsembleSpec spec, ServerProcesses serverProcesses)
             throws IOException {
+        return start(candidate, spec, List.of(), serverProcesses);
+    }
+
+    public static Ensemble start(
+            ServerUnderTest candidate, EnsembleSpec spec, List<String> jvmOptions, ServerProcesses serverProcesses)
+            throws IOException {
         for (int attempt = 1; ; attempt++) {
-            var ensemble = new Ensemble(candidate, spec, List.of(), serverProcesses);
+            var ensemble = new Ensemble(candidate, spec, jvmOptions, serverProcesses);
             ensemble.launch();
             try {
                 ensemble.roles();
@@ -160,6 +166,11 @@ public final class Ensemble {
         String zxid = FourLetterWord.field(FourLetterWord.ask(at(leader).clientPort, "srvr"), "Zxid")
                 .orElseThrow(() -> new IOException("the leader no longer serves"));
         return new Zxid(Long.decode(zxid)).epoch();
+    }
+
+    /// The `zoo.cfg` of a server.
+    public Path config(Endpoint server) {
+        return at(server).files.config();
     }
 
     private Server at(Endpoint endpoint) {
@@ -276,7 +287,7 @@ public final class Ensemble {
         return SystemCounters.proportionalBytes(processes());
     }
 
-    private List<ProcessHandle> processes() {
+    public List<ProcessHandle> processes() {
         return servers.stream().map(Server::process).toList();
     }
 }

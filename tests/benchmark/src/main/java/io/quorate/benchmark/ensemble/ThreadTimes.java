@@ -3,6 +3,7 @@ package io.quorate.benchmark.ensemble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,28 +15,57 @@ import java.util.stream.Stream;
 public record ThreadTimes(long replicaNanos, long clientLoopsNanos, long otherNanos) {
     static final ThreadTimes NONE = new ThreadTimes(0, 0, 0);
 
+    private static final String COMPILER = " Compiler";
+
     /// {@link #NONE} on systems other than Linux.
     static ThreadTimes of(ProcessHandle process) throws IOException {
-        Path tasks = Path.of("/proc", Long.toString(process.pid()), "task");
-        return Files.isDirectory(tasks) ? read(tasks) : NONE;
+        return Files.isDirectory(tasks(process)) ? read(tasks(process)) : NONE;
+    }
+
+    private static Path tasks(ProcessHandle process) {
+        return Path.of("/proc", Long.toString(process.pid()), "task");
     }
 
     /// @param tasks has a directory for each thread
     static ThreadTimes read(Path tasks) throws IOException {
-        List<Path> threads;
-        try (Stream<Path> listed = Files.list(tasks)) {
-            threads = listed.toList();
-        }
         ThreadTimes sum = NONE;
-        for (Path thread : threads) {
+        for (Path thread : list(tasks)) {
             try {
-                String nanos = Files.readString(thread.resolve("schedstat")).split(" ", 2)[0];
-                sum = sum.plus(Files.readString(thread.resolve("comm")), Long.parseLong(nanos));
+                sum = sum.plus(name(thread), nanos(thread));
             } catch (IOException _) {
                 // The thread has ended.
             }
         }
         return sum;
+    }
+
+    /// The directories of the JIT compilers' threads.
+    static List<Path> compilers(ProcessHandle process) throws IOException {
+        var compilers = new ArrayList<Path>();
+        for (Path thread : list(tasks(process))) {
+            try {
+                if (name(thread).contains(COMPILER)) {
+                    compilers.add(thread);
+                }
+            } catch (IOException _) {
+                // The thread has ended.
+            }
+        }
+        return compilers;
+    }
+
+    private static List<Path> list(Path tasks) throws IOException {
+        try (Stream<Path> listed = Files.list(tasks)) {
+            return listed.toList();
+        }
+    }
+
+    private static String name(Path thread) throws IOException {
+        return Files.readString(thread.resolve("comm"));
+    }
+
+    static long nanos(Path thread) throws IOException {
+        return Long.parseLong(Files.readString(thread.resolve("schedstat")).split(" ", 2)[0]);
     }
 
     private ThreadTimes plus(String thread, long nanos) {
@@ -45,7 +75,7 @@ public record ThreadTimes(long replicaNanos, long clientLoopsNanos, long otherNa
         if (thread.startsWith("sockets-")) {
             return new ThreadTimes(replicaNanos, clientLoopsNanos + nanos, otherNanos);
         }
-        return thread.contains(" Compiler")
+        return thread.contains(COMPILER)
                 ? this
                 : new ThreadTimes(replicaNanos, clientLoopsNanos, otherNanos + nanos);
     }

@@ -23,7 +23,7 @@ public record Endpoint(InetSocketAddress address, @Nullable TlsKeys keys) {
     }
 
     /// An unconnected, blocking socket.
-    Socket newSocket() throws IOException {
+    public Socket newSocket() throws IOException {
         return keys == null
                 ? new Socket()
                 : keys.newContext().getSocketFactory().createSocket();

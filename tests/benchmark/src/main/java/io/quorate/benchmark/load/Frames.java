@@ -22,12 +22,12 @@ public final class Frames {
 
     private Frames() {}
 
-    static byte[] connect(Zxid lastZxid, int timeoutMillis, SessionId session, byte[] password) {
+    public static byte[] connect(Zxid lastZxid, int timeoutMillis, SessionId session, byte[] password) {
         var request = new ConnectRequest(0, lastZxid, timeoutMillis, session, password, true, false);
         return of(out -> ClientCodec.writeConnectRequest(request, out));
     }
 
-    static byte[] request(int xid, Request request) {
+    public static byte[] request(int xid, Request request) {
         return of(out -> ClientCodec.writeRequest(xid, request, out));
     }
 

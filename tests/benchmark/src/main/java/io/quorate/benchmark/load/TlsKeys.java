@@ -58,7 +58,7 @@ public record TlsKeys(Path file, KeyManagerFactory keyManagers, TrustManagerFact
     }
 
     /// A context for one client. It shares no session cache, so each client does a full handshake.
-    SSLContext newContext() {
+    public SSLContext newContext() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(keyManagers.getKeyManagers(), trustManagers.getTrustManagers(), null);

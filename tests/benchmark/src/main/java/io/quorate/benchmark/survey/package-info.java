@@ -1,0 +1,9 @@
+/// Measures the cost of each feature briefly, on Quorate and on ZooKeeper in turns, to find the weak ones.
+///
+/// {@link OperationFeatures}, {@link WatchFeatures}, {@link MonitoringFeatures}, {@link ClientFeatures} and
+/// {@link CommandFeatures} list the {@link Feature}s. Each feature prepares its data in a {@link Fixture}, and checks
+/// its own replies. {@link Survey} starts the servers and measures.
+@NullMarked
+package io.quorate.benchmark.survey;
+
+import org.jspecify.annotations.NullMarked;

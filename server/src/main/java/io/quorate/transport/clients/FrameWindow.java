@@ -1,54 +1,49 @@
 package io.quorate.transport.clients;
 
+import io.netty.buffer.ByteBuf;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.ServerMessage;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 
-/// A window on an encoded frame. Most frames fit completely. A long frame is never in memory as a whole, but is
-/// encoded again for each window. That is cheap, as long frames consist mostly of data that the encoder can
-/// skip.
+/// A window on an encoded frame. It refers to the values and lists of the message instead of copying them. Most frames
+/// fit completely. A longer frame is encoded again for each window, so it is never in memory as a whole.
 final class FrameWindow {
     /// The size of the window.
     static final int BYTES = 1 << 20;
 
-    private static final int INITIAL_BYTES = 4096;
+    private static final int JUTE_BYTES = 2048;
 
-    private final JuteWriter jute = new JuteWriter(INITIAL_BYTES, BYTES, this::copyOverlap);
+    /// @param position where the part begins in the frame
+    private record Part(int position, byte[] bytes, int at, int length) {}
 
-    /// The window of a long frame; empty until one occurs.
-    private byte[] part = {};
+    private final JuteWriter jute = new JuteWriter(JUTE_BYTES, JUTE_BYTES, this::addOverlap);
+    private final List<Part> parts = new ArrayList<>();
 
     /// The offset of the window in the frame.
-    private int from;
-
-    /// The number of encoded bytes that have already left `jute`.
-    private long flushedBytes;
+    private final int from;
 
     private int frameBytes;
 
-    /// @param start the offset of the window in the frame
-    void encode(ServerMessage message, int start) {
-        jute.reset();
-        from = start;
-        flushedBytes = 0;
+    FrameWindow(ServerMessage message, int from) {
+        this.from = from;
         ClientCodec.writeMessage(message, jute);
-        if (flushedBytes > 0 || start > 0) {
-            copyOverlap(jute.buffer(), 0, jute.size());
-            jute.reset();
-        }
-        frameBytes = Math.toIntExact(flushedBytes + jute.size());
+        addOverlap(jute.buffer(), 0, jute.size());
     }
 
-    private void copyOverlap(byte[] bytes, int at, int length) {
-        long begin = Math.max(flushedBytes, from);
-        long end = Math.min(flushedBytes + length, (long) from + BYTES);
+    private void addOverlap(byte[] bytes, int at, int length) {
+        int begin = Math.max(frameBytes, from);
+        int end = (int) Math.min(Math.addExact(frameBytes, length), (long) from + BYTES);
         if (begin < end) {
-            if (part.length == 0) {
-                part = new byte[BYTES];
-            }
-            System.arraycopy(bytes, (int) (at + begin - flushedBytes), part, (int) (begin - from), (int) (end - begin));
+            int first = at + begin - frameBytes;
+            parts.add(
+                    bytes == jute.buffer()
+                            ? new Part(begin, Arrays.copyOfRange(bytes, first, first + end - begin), 0, end - begin)
+                            : new Part(begin, bytes, first, end - begin));
         }
-        flushedBytes += length;
+        frameBytes += length;
     }
 
     /// The length of the whole frame.
@@ -61,22 +56,17 @@ final class FrameWindow {
         return position >= from && position - from < BYTES;
     }
 
-    /// How many bytes from `position` on are in the window, up to `max`.
-    int length(int position, int max) {
-        return Math.min(Math.min(max, frameBytes - position), from + BYTES - position);
-    }
-
-    /// The array that holds the window; see {@link #index}.
-    byte[] bytes() {
-        return flushedBytes > 0 ? part : jute.buffer();
-    }
-
-    int index(int position) {
-        return position - from;
-    }
-
-    /// Whether the buffer for long frames has been allocated.
-    boolean isLong() {
-        return part.length > 0;
+    /// Appends up to `max` bytes of the window, from `position` of the frame on, and returns their number.
+    int write(int position, int max, ByteBuf out) {
+        int length = Math.min(Math.min(max, frameBytes - position), BYTES - (position - from));
+        out.ensureWritable(length);
+        for (Part part : parts) {
+            int begin = Math.max(part.position, position);
+            int end = Math.min(part.position + part.length, position + length);
+            if (begin < end) {
+                out.writeBytes(part.bytes, part.at + begin - part.position, end - begin);
+            }
+        }
+        return length;
     }
 }

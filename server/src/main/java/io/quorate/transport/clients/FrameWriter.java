@@ -20,7 +20,7 @@ final class FrameWriter {
     private static final int MAX_RETAINED_BYTES = 256 << 10;
 
     private JuteWriter shortFrames = new JuteWriter();
-    private FrameWindow window = new FrameWindow();
+    private @Nullable FrameWindow window;
 
     /// The message that is in `window`.
     private @Nullable ServerMessage encoded;
@@ -81,17 +81,19 @@ final class FrameWriter {
     /// @return how many bytes of the message have been appended so far; 0 if it is complete
     @SuppressWarnings("ReferenceEquality") // comparing messages costs more than encoding again
     int append(ServerMessage message, int offset, int pieceBytes, ByteBuf out) {
-        if (encoded != message || !window.contains(offset)) {
-            encode(message, offset);
+        FrameWindow open = window;
+        if (open == null || encoded != message || !open.contains(offset)) {
+            open = new FrameWindow(message, offset);
         }
-        int frameBytes = window.frameBytes();
         if (offset == 0) {
-            out.writeInt(frameBytes);
-            replySizes.add(frameBytes);
+            out.writeInt(open.frameBytes());
+            replySizes.add(open.frameBytes());
         }
-        int piece = window.length(offset, pieceBytes);
-        out.writeBytes(window.bytes(), window.index(offset), piece);
-        return offset + piece == frameBytes ? 0 : offset + piece;
+        int next = offset + open.write(offset, pieceBytes, out);
+        boolean isComplete = next == open.frameBytes();
+        window = isComplete ? null : open;
+        encoded = isComplete ? null : message;
+        return isComplete ? 0 : next;
     }
 
     /// The sizes of the frames that this event loop has written, except for notifications.
@@ -117,21 +119,13 @@ final class FrameWriter {
         if (shortFrames.buffer().length > MAX_RETAINED_BYTES) {
             shortFrames = new JuteWriter();
         }
-        if (window.isLong()) {
-            window = new FrameWindow();
-            encoded = null;
-        }
+        window = null;
+        encoded = null;
     }
 
     private static byte[] bytes(ServerMessage message) {
         JuteWriter jute = new JuteWriter();
         ClientCodec.writeMessage(message, jute);
         return jute.toByteArray();
-    }
-
-    private void encode(ServerMessage message, int from) {
-        encoded = null;
-        window.encode(message, from);
-        encoded = message;
     }
 }

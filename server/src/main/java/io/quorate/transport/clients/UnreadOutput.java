@@ -123,7 +123,7 @@ final class UnreadOutput {
 
     private ByteBuf nextPiece(ArrayDeque<ClientOutput> queue, FrameWriter writer, int pieceBytes) {
         ServerMessage.Reply reply = (ServerMessage.Reply) queue.element();
-        ByteBuf out = channel.alloc().buffer();
+        ByteBuf out = channel.alloc().buffer(Integer.BYTES + pieceBytes);
         try {
             boolean isFirst = firstMessageOffset == 0;
             firstMessageOffset = writer.append(reply, firstMessageOffset, pieceBytes, out);

@@ -127,12 +127,12 @@ final class Overview {
     private String comparison(String corner, List<Line> lines, @Nullable Quantity cpu) {
         var table = new Table<Summary.Row>(corner);
         String first = summary.first();
-        List<String> servers = summary.candidates().stream()
-                .filter(server -> !server.equals(ServerUnderTest.Floor.NAME))
+        List<String> servers = summary.floorLast().stream()
+                .filter(server -> !server.equals(ServerUnderTest.Floor.NAME) || lines.equals(QUIET))
                 .toList();
         servers.forEach(server -> table.number(Summary.displayName(server), row -> row.medianText(server)));
         for (String other : servers) {
-            if (!other.equals(first) && !other.equals(ServerUnderTest.Etcd.NAME)) {
+            if (!List.of(first, ServerUnderTest.Etcd.NAME, ServerUnderTest.Floor.NAME).contains(other)) {
                 String ratio = Summary.displayName(first) + " / " + Summary.displayName(other);
                 table.number(ratio + " (range)", row -> Summary.spread(row.ratio(first, other)));
                 if (cpu != null) {

@@ -58,7 +58,7 @@ public final class FloorServer implements AutoCloseable {
     public void serve() throws IOException {
         try {
             while (selector.isOpen()) {
-                selector.select();
+                selector.select(role.sleepMillis());
                 for (SelectionKey key : selector.selectedKeys()) {
                     switch (key.attachment()) {
                         case Client client -> read((SocketChannel) key.channel(), client);

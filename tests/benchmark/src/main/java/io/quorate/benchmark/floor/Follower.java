@@ -49,6 +49,9 @@ final class Follower extends Role {
     void send() throws IOException {
         leader.send(flushedBytes, batch.content());
         batch.clear();
+        if (leader.takeHeartbeat()) {
+            leader.sendHeartbeat();
+        }
     }
 
     @Override

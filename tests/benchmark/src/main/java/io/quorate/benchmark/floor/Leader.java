@@ -1,5 +1,7 @@
 package io.quorate.benchmark.floor;
 
+import java.util.concurrent.TimeUnit;
+import io.quorate.replica.FailoverSettings;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Selector;
@@ -9,13 +11,14 @@ import java.util.List;
 
 /// Proposes its own writes and the forwarded ones in batches, and flushes each batch in parallel with the followers.
 /// It collects the next batch until a majority has flushed this one. A commit travels with the next proposal if that
-/// is ready. Without followers, it is a standalone server.
+/// is ready. It sends heartbeats as often as Quorate. Without followers, it is a standalone server.
 final class Leader extends Role {
     private final List<Link> followers = new ArrayList<>();
     private final Progress own = new Progress();
     private long proposedBytes;
     private boolean mustFlush;
     private boolean awaitsQuorum;
+    private long heartbeatAtNanos = System.nanoTime();
 
     /// How many bytes of one server's writes are proposed and committed.
     private static final class Progress {
@@ -66,6 +69,17 @@ final class Leader extends Role {
         for (Link follower : followers) {
             follower.peer().send(follower.forwarded().committedBytes, proposal);
         }
+        if (System.nanoTime() - heartbeatAtNanos >= 0) {
+            heartbeatAtNanos = System.nanoTime() + FailoverSettings.DEFAULT.heartbeatNanos();
+            for (Link follower : followers) {
+                follower.peer().sendHeartbeat();
+            }
+        }
+    }
+
+    @Override
+    long sleepMillis() {
+        return followers.isEmpty() ? 0 : Math.max(0, TimeUnit.NANOSECONDS.toMillis(heartbeatAtNanos - System.nanoTime())) + 1;
     }
 
     private ByteBuffer propose() {

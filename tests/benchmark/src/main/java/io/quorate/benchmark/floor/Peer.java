@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// to a follower    a proposal  how many of its forwarded bytes are committed
 /// from a follower  forwarded   how many of the proposed bytes it has flushed
 /// ```
+///
+/// A message with neither writes nor a new mark is a heartbeat, or the reply to one.
 final class Peer implements Closeable {
     static final ByteBuffer NO_WRITES = ByteBuffer.allocateDirect(0);
 
@@ -35,6 +37,7 @@ final class Peer implements Closeable {
     private long sentMark;
     private long receivedMark;
     private long receivedBytes;
+    private boolean hasHeartbeat;
 
     /// @param received gets the writes of each complete message
     Peer(SocketChannel channel, GrowingBuffer received) throws IOException {
@@ -59,9 +62,23 @@ final class Peer implements Closeable {
 
     /// Sends one message with one system call, unless it has neither writes nor a new mark.
     void send(long mark, ByteBuffer writes) throws IOException {
-        if (mark == sentMark && !writes.hasRemaining()) {
-            return;
+        if (mark != sentMark || writes.hasRemaining()) {
+            write(mark, writes);
         }
+    }
+
+    void sendHeartbeat() throws IOException {
+        write(sentMark, NO_WRITES);
+    }
+
+    /// Whether a heartbeat has arrived since the last call.
+    boolean takeHeartbeat() {
+        boolean taken = hasHeartbeat;
+        hasHeartbeat = false;
+        return taken;
+    }
+
+    private void write(long mark, ByteBuffer writes) throws IOException {
         sentMark = mark;
         ByteBuffer[] message = {
             header.clear().putInt(writes.remaining()).putLong(mark).flip(), writes.duplicate()
@@ -97,7 +114,9 @@ final class Peer implements Closeable {
         int at = 0;
         while (in.limit() - at >= HEADER_BYTES && in.limit() - at - HEADER_BYTES >= in.getInt(at)) {
             int length = in.getInt(at);
-            receivedMark = in.getLong(at + Integer.BYTES);
+            long mark = in.getLong(at + Integer.BYTES);
+            hasHeartbeat |= length == 0 && mark == receivedMark;
+            receivedMark = mark;
             received.put(in, at + HEADER_BYTES, length);
             receivedBytes += length;
             at += HEADER_BYTES + length;

@@ -39,6 +39,11 @@ abstract class Role implements Closeable {
     /// How many of those bytes the leader and a majority have flushed.
     abstract long committedBytes();
 
+    /// How long the server may sleep before it calls {@link #send}; 0 for ever.
+    long sleepMillis() {
+        return 0;
+    }
+
     /// Sends to the other servers what is due.
     abstract void send() throws IOException;
 

@@ -1,5 +1,6 @@
 package io.quorate.benchmark.workload;
 
+import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.ensemble.Ensemble;
 import io.quorate.benchmark.ensemble.EnsembleSpec;
 import io.quorate.benchmark.load.QuietSessions;
@@ -20,6 +21,11 @@ public record QuietEnsemble(int writesPerSecond) implements Workload {
     @Override
     public String description() {
         return "%d sessions, %d writes per second, %s".formatted(SESSIONS, writesPerSecond, EnsembleSpec.ENSEMBLE);
+    }
+
+    @Override
+    public boolean supports(ServerUnderTest candidate) {
+        return Workload.super.supports(candidate) || candidate instanceof ServerUnderTest.Floor;
     }
 
     @Override

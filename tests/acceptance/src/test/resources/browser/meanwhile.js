@@ -118,7 +118,31 @@ async function visitMeanwhile(page, { see, button, dialog, data, open, send, som
   await page.locator('input[accept*=".json"]').setInputFiles({ name: 'a.yaml', mimeType: 'text/plain', buffer });
   await page.getByText('无法导入文件：第 3 行：bob 的 digest 条目填的是密码').waitFor();
   await picture('znodes-error-zh');
-  await page.getByRole('button', { name: 'English' }).click();
+
+  // A long import shows its progress, in both languages. It is held back here, so the server has none to tell.
+  const small = { name: 'a.yaml', mimeType: 'text/plain', buffer: Buffer.from('path: /long\nznodes:\n- {path: /long}') };
+  for (const [action, sentence, done, language] of [
+    ['导入', '已完成 300 个 znode，共 900 个。', '已导入 1 个 znode。', 'English'],
+    ['Import', '300 of 900 znodes are done.', 'Znodes imported: 1.', ''],
+  ]) {
+    const held = Promise.withResolvers();
+    await before('POST', 'import', () => held.promise);
+    await page.route('**/api/progress?*', (route) => route.fulfill({ json: { count: 300, total: 900 } }));
+    await page.locator('input[accept*=".json"]').setInputFiles(small);
+    await dialog.getByRole('checkbox').check();
+    const requests = ['import', 'progress'].map((name) => page.waitForRequest(`**/api/${name}?*`));
+    await dialog.getByRole('button', { name: action }).click();
+    const [sent, asked] = (await Promise.all(requests)).map((request) => new URL(request.url()).searchParams);
+    assert.equal(asked.get('id'), sent.get('progress'));
+    assert.equal(await dialog.getByRole('progressbar', { name: sentence }).getAttribute('value'), '300');
+    await picture(`znodes-progress${language ? '-zh' : ''}`);
+    held.resolve();
+    await see(done);
+    await page.unrouteAll();
+    if (language) {
+      await page.getByRole('button', { name: language }).click();
+    }
+  }
 }
 
 module.exports = { visitMeanwhile };

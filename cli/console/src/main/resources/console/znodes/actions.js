@@ -6,7 +6,7 @@ import { fromField, toLine } from '../escapes.js';
 import { t } from '../words.js';
 import { branches, fold, list } from './branches.js';
 import { download } from './content.js';
-import { ask } from './dialog.js';
+import { ask, requestWithProgress } from './dialog.js';
 import { act, omissions, tell } from './failures.js';
 import { aclDrafts, child, draw, drafts, load, nameOf, open, parent, say, select } from './state.js';
 import { marks } from './tree.js';
@@ -67,7 +67,7 @@ async function transfer(znode, verb, title, action, done) {
       <label>${t('new path')}<input name="to" required autofocus spellcheck="false" autocomplete="off" .defaultValue=${toLine(znode.path)}></label>
       <p class="hint">${znode.stat.children ? t('All znodes below it go with it.') : ''}</p>`,
     action,
-  }, (form) => request('POST', verb, { path: znode.path, to: fromField(form.get('to')), partial: true }));
+  }, (form) => requestWithProgress('POST', verb, { path: znode.path, to: fromField(form.get('to')), partial: true }));
   if (made) {
     const draft = drafts.get(znode.path);
     if (verb === 'move' && draft) {
@@ -108,7 +108,7 @@ async function removeAll(paths, title, stat) {
   const below = () => counts.reduce((sum, one, i) => sum + (replies[i] ? 0 : one.count), 0);
   const total = () => below() + paths.length - replies.length;
   const removeOne = (path, { count: children, zxid }) => (children
-    ? request('DELETE', 'subtree', { path, seen: zxid, partial: true })
+    ? requestWithProgress('DELETE', 'subtree', { path, seen: zxid, partial: true })
     : request('DELETE', 'znode', { path, version: stat?.version ?? -1, seen: stat?.czxid ?? zxid }));
   const done = await ask({
     title,
@@ -226,7 +226,8 @@ export async function importFile(event, znode) {
           .defaultValue=${toLine(content.path)}></label>
         <label class="check"><input type="checkbox" name="overwrite" value="true">${t('overwrite znodes that exist')}</label>`,
       action: t('Import'),
-    }, (form) => request('POST', 'import', { path: fromField(form.get('to')), overwrite: form.get('overwrite') ?? false }, file));
+    }, (form) => requestWithProgress('POST', 'import',
+      { path: fromField(form.get('to')), overwrite: form.get('overwrite') ?? false }, file));
     if (made) {
       await relist(...branches.keys());
       say(tell('Znodes imported: {count}.', made) + omissions([made]), made.path, Boolean(omissions([made])));

@@ -1,9 +1,12 @@
 // Questions and forms in front of the page.
 
 import { html } from '../lib/lit-html.js';
+import { get, request } from '../api.js';
 import { t } from '../words.js';
 import { draw } from './state.js';
-import { explain } from './failures.js';
+import { explain, tell } from './failures.js';
+
+const PROGRESS_MILLIS = 300;
 
 let shown = null;
 
@@ -26,6 +29,29 @@ export function ask(form, submit = async () => true) {
       first.setSelectionRange(first.value.length, first.value.length);
     }
   });
+}
+
+/// Like `request`, for the `submit` of a form. The form shows how many znodes are done meanwhile.
+export async function requestWithProgress(method, name, parameters, body) {
+  const asked = shown;
+  const id = crypto.getRandomValues(new Uint32Array(4)).join('-');
+  let isRunning = true;
+  const poll = async () => {
+    // A failure here says nothing about the request itself.
+    const progress = isRunning && await get('progress', { id }).catch(() => ({}));
+    if (isRunning) {
+      asked.progress = progress.total ? progress : asked.progress;
+      draw();
+      setTimeout(poll, PROGRESS_MILLIS);
+    }
+  };
+  setTimeout(poll, PROGRESS_MILLIS);
+  try {
+    return await request(method, name, { ...parameters, progress: id }, body);
+  } finally {
+    isRunning = false;
+    asked.progress = null;
+  }
 }
 
 function close(value) {
@@ -67,6 +93,10 @@ async function send(event) {
   }
 }
 
+const bar = ({ count, total }) => html`
+  <label>${tell('{count} of {total} znodes are done.', { count: count.toLocaleString(), total: total.toLocaleString() })}
+    <progress max=${total} value=${count}></progress></label>`;
+
 export const dialog = () => (shown ? html`
   <dialog class="question" aria-labelledby="question" @cancel=${cancel} @close=${reopen}>
     <form @submit=${send}>
@@ -74,6 +104,7 @@ export const dialog = () => (shown ? html`
       ${shown.content()}
       ${shown.failure ? html`<p class="wrong" role="alert">${shown.failure}</p>` : ''}
       ${shown.busy ? html`<p class="hint" role="status">${t('The server is working on it. This cannot be cancelled.')}</p>` : ''}
+      ${shown.progress ? bar(shown.progress) : ''}
       <p class="tools">
         <button class=${shown.danger ? 'danger' : 'main'} ?disabled=${shown.busy}>${typeof shown.action === 'function' ? shown.action() : shown.action}</button>
         <button type="button" ?autofocus=${shown.danger} ?disabled=${shown.busy} @click=${cancel}>${t('Cancel')}</button>

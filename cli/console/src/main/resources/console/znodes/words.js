@@ -92,6 +92,7 @@ export const CHINESE = {
   Refresh: '刷新',
 
   // actions
+  '{count} of {total} znodes are done.': '已完成 {count} 个 znode，共 {total} 个。',
   'The server is working on it. This cannot be cancelled.': '服务器正在处理，无法取消。',
   'Copy …': '复制…',
   'Move …': '移动…',

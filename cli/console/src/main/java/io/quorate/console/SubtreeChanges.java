@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /// Copies, moves and deletes subtrees. A change that fits into one request is atomic.
-record SubtreeChanges(Client client, Supplier<Tree> tree, int maxRequestBytes) {
+record SubtreeChanges(Client client, Supplier<Tree> tree, int maxRequestBytes, Progress progress) {
     /// Rejects the root and system znodes up front: the server would reject them only after most znodes are deleted.
     Fields delete(String top, SeenZnodes seen, Omissions omissions) throws InterruptedException, HttpErrorException {
         if (top.equals("/") || ZnodePaths.isSystem(top)) {
@@ -35,9 +35,9 @@ record SubtreeChanges(Client client, Supplier<Tree> tree, int maxRequestBytes) {
                     .with("added", added);
         }
         if (unreadable.count() > 0) {
-            return outcome(top, SubtreeDeletion.deleteSingly(client, paths, omissions), omissions);
+            return outcome(top, SubtreeDeletion.delete(client, paths, maxRequestBytes, omissions), omissions);
         }
-        MultiPipeline multis = multis();
+        MultiPipeline multis = multis(paths.size());
         try {
             multis.finish(SubtreeDeletion.requests(paths));
         } catch (RequestException e) {
@@ -48,7 +48,7 @@ record SubtreeChanges(Client client, Supplier<Tree> tree, int maxRequestBytes) {
 
     Fields copy(String from, String to, Omissions omissions) throws InterruptedException, HttpErrorException {
         List<ZnodeCopy> copies = copies(from, to, omissions);
-        MultiPipeline multis = multis();
+        MultiPipeline multis = multis(copies.size());
         try {
             NotKept notKept = new SubtreeCopy(client, copies, from, to).run(multis);
             return with(notKept, outcome(to, copies.size(), omissions));
@@ -96,9 +96,11 @@ record SubtreeChanges(Client client, Supplier<Tree> tree, int maxRequestBytes) {
     }
 
     /// Sends as few requests as possible. If one fails, the earlier ones have been applied.
-    private MultiPipeline multis() {
-        return new MultiPipeline(
+    private MultiPipeline multis(int operations) {
+        var multis = new MultiPipeline(
                 client, 1, MultiPipeline.DEFAULT_OPERATIONS, maxRequestBytes, MultiPipeline.Handler.FAIL);
+        progress.count(operations, multis::applied);
+        return multis;
     }
 
     static Fields outcome(String path, long count, Omissions omissions) {

@@ -99,24 +99,25 @@ record UploadedFile(String from, List<ListedZnode> znodes) {
     }
 
     /// @param to where the topmost znode of the file is created
-    Fields run(Client client, String to, boolean overwrites) throws InterruptedException, HttpErrorException {
+    Fields run(Client client, String to, boolean overwrites, int maxRequestBytes, Progress progress)
+            throws InterruptedException, HttpErrorException {
         ZnodePath.check(to);
         check(client, to);
-        SubtreeImport run = new SubtreeImport(client, from, to, overwrites);
+        SubtreeImport run = new SubtreeImport(client, from, to, overwrites, maxRequestBytes);
         for (int i = 0; i < znodes.size(); i++) {
             run.check(
                     znodes.get(i).znode(),
                     i + 1 < znodes.size() ? znodes.get(i + 1).znode() : null);
         }
-        for (int done = 0; done < znodes.size(); done++) {
-            try {
-                // One at a time, so that nothing is created after a failure.
-                run.add(znodes.get(done).znode());
-                run.flush();
-            } catch (RequestException e) {
-                throw SubtreeChanges.partly(
-                        ZnodePaths.moved(znodes.get(done).path(), from, to), done, znodes.size(), e);
+        progress.count(znodes.size(), run::done);
+        try {
+            for (ListedZnode listed : znodes) {
+                run.add(listed.znode());
             }
+            run.flush();
+        } catch (RequestException e) {
+            int done = (int) run.done();
+            throw SubtreeChanges.partly(ZnodePaths.moved(znodes.get(done).path(), from, to), done, znodes.size(), e);
         }
         return SubtreeChanges.with(run.finish(), new Fields().with("path", to).with("count", count()));
     }

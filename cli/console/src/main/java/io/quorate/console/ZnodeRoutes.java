@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// The requests of the znode page.
 final class ZnodeRoutes {
@@ -68,6 +69,9 @@ final class ZnodeRoutes {
     /// them together.
     private final Semaphore turn = new Semaphore(1, true);
 
+    /// Of the request that has the turn.
+    private volatile @Nullable Progress running;
+
     ZnodeRoutes(LiveServerStats stats, VisitorSessions sessions, ServerConfig config) {
         this.stats = stats;
         this.config = config;
@@ -93,6 +97,10 @@ final class ZnodeRoutes {
                         .with("changes", stats.config().admin().changes())
                         .with("ttls", config.znodes().writes().extendedTypes())
                         .with("limit", mostDataBytes());
+            case "GET progress" -> {
+                Progress progress = running;
+                yield progress == null ? new Fields() : progress.fields(parameters.getOrDefault("id", ""));
+            }
             case "GET watchers" -> ZnodePages.watchers(stats, path);
             default -> {
                 if (!IN_SESSION.contains(name)) {
@@ -204,19 +212,22 @@ final class ZnodeRoutes {
 
     private Fields writeInTurn(String name, Visitor visitor, String path, WebRequest request)
             throws IOException, InterruptedException, HttpErrorException {
+        Progress progress = new Progress(request.parameters().get("progress"));
         if (!SUBTREES.contains(request.method() + " " + name)
                 && !Boolean.parseBoolean(request.parameters().get("below"))) {
-            return write(name, visitor, path, request);
+            return write(name, visitor, path, request, progress);
         }
         awaitTurn();
+        running = progress;
         try {
-            return write(name, visitor, path, request);
+            return write(name, visitor, path, request, progress);
         } finally {
+            running = null;
             turn.release();
         }
     }
 
-    private Fields write(String name, Visitor visitor, String path, WebRequest request)
+    private Fields write(String name, Visitor visitor, String path, WebRequest request, Progress progress)
             throws IOException, InterruptedException, HttpErrorException {
         Map<String, String> parameters = request.parameters();
         int version = NumberParameters.parse("version", parameters.getOrDefault("version", "-1"));
@@ -224,7 +235,7 @@ final class ZnodeRoutes {
         SeenZnodes seen =
                 new SeenZnodes(visitor.client(), this::tree, seenUpTo == null ? null : zxid("seen", seenUpTo));
         ZnodeChanges changes = new ZnodeChanges(visitor, seen);
-        SubtreeChanges subtrees = new SubtreeChanges(visitor.client(), this::tree, mostDataBytes());
+        SubtreeChanges subtrees = new SubtreeChanges(visitor.client(), this::tree, mostDataBytes(), progress);
         String to = parameters.getOrDefault("to", "");
         return switch (request.method() + " " + name) {
             case "POST poll" -> poll(visitor.client(), path, text(request));
@@ -251,7 +262,12 @@ final class ZnodeRoutes {
                 UploadedFile.read(request.body(), mostDataBytes()).summary();
             case "POST import" ->
                 UploadedFile.read(request.body(), mostDataBytes())
-                        .run(visitor.client(), path, Boolean.parseBoolean(parameters.get("overwrite")));
+                        .run(
+                                visitor.client(),
+                                path,
+                                Boolean.parseBoolean(parameters.get("overwrite")),
+                                mostDataBytes(),
+                                progress);
             case "PUT acl" ->
                 changes.protect(
                         path,

@@ -22,6 +22,13 @@ public final class Calls {
         }
     }
 
+    /// A znode that this client may not read exists.
+    static boolean exists(Client client, String path) throws InterruptedException {
+        return awaitUnless(Failure.NO_AUTH, client.exists(path, false))
+                .map(Optional::isPresent)
+                .orElse(true);
+    }
+
     /// Whether the server has refused the request, so that it had no effect.
     static boolean isRejection(RequestException e) {
         return switch (e.failure()) {

@@ -37,6 +37,7 @@ public final class ImportCheck {
 
     private @Nullable ListedZnode largest;
     private long largestBytes;
+    private long allBytes;
     private boolean isTtlChecked;
 
     public ImportCheck(Client client) {
@@ -66,6 +67,14 @@ public final class ImportCheck {
         }
     }
 
+    /// A size of requests that the server accepts. It is asked only for a file that would need many small ones.
+    public int acceptedBytes() throws InterruptedException {
+        boolean isLarge = allBytes > MultiPipeline.DEFAULT_BYTES;
+        return isLarge && acceptsSize(MultiPipeline.DEFAULT_BYTES, Acl.OPEN)
+                ? MultiPipeline.DEFAULT_BYTES
+                : SMALL_BYTES;
+    }
+
     private void include(ListedZnode listed) throws InvalidFileException, InterruptedException {
         long bytes = (long) listed.znode().dataBytes() + bytesOf(listed.path());
         for (Acl entry : listed.znode().acl()) {
@@ -83,6 +92,7 @@ public final class ImportCheck {
         if (listed.znode().type().ttlMillis() > 0 && !isTtlChecked) {
             checkTtl(listed);
         }
+        allBytes += bytes;
         if (bytes > largestBytes) {
             largest = listed;
             largestBytes = bytes;
@@ -144,23 +154,30 @@ public final class ImportCheck {
         }
     }
 
-    /// A server closes the connection of a request that is too large.
     private void checkSize(ListedZnode listed, String path) throws InvalidFileException, InterruptedException {
         int dataBytes = listed.znode().dataBytes();
-        // A connection that is lost at this point has another cause.
-        var _ = Client.await(client.exists(nowhere, false));
-        try {
-            tryCreate(
-                    Math.max(0, dataBytes + bytesOf(path) - bytesOf(nowhere)),
-                    listed.znode().acl());
-        } catch (RequestException e) {
-            if (!e.is(Failure.CONNECTION_LOSS)) {
-                throw e;
-            }
+        if (!acceptsSize(
+                Math.max(0, dataBytes + bytesOf(path) - bytesOf(nowhere)),
+                listed.znode().acl())) {
             throw new InvalidFileException(
                     listed.line(),
                     "the server did not accept a request of the size of this znode, which has " + dataBytes
                             + " bytes of data; shorten it, or raise jute.maxbuffer on the servers");
+        }
+    }
+
+    /// A server closes the connection of a request that is too large.
+    private boolean acceptsSize(int dataBytes, List<Acl> acl) throws InterruptedException {
+        // A connection that is lost at this point has another cause.
+        var _ = Client.await(client.exists(nowhere, false));
+        try {
+            tryCreate(dataBytes, acl);
+            return true;
+        } catch (RequestException e) {
+            if (!e.is(Failure.CONNECTION_LOSS)) {
+                throw e;
+            }
+            return false;
         }
     }
 

@@ -7,6 +7,7 @@ import io.quorate.protocol.client.Request;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Sends any number of creates and deletes, in order, in as few multis as the size limit of a request allows.
 public final class MultiPipeline {
@@ -34,7 +35,7 @@ public final class MultiPipeline {
     private final Handler handler;
     private final List<Request> batch = new ArrayList<>();
     private int bytes;
-    private long applied;
+    private final AtomicLong applied = new AtomicLong();
 
     /// @param maxInFlight with 1, no multi is sent after one whose handler throws
     /// @param maxOperations per multi; a smaller number than 1 counts as 1
@@ -86,9 +87,9 @@ public final class MultiPipeline {
         pipeline.finish();
     }
 
-    /// The number of operations in the multis that were sent and have not failed.
+    /// The number of operations in the multis that were sent and have not failed. Any thread may call this.
     public long applied() {
-        return applied;
+        return applied.get();
     }
 
     private void send() throws InterruptedException {
@@ -97,10 +98,10 @@ public final class MultiPipeline {
         }
         List<Request> operations = List.copyOf(batch);
         pipeline.send(() -> client.multi(operations), bytes, failure -> {
-            applied -= operations.size();
+            applied.addAndGet(-operations.size());
             handler.handle(operations, failure);
         });
-        applied += operations.size();
+        applied.addAndGet(operations.size());
         batch.clear();
         bytes = 0;
     }

@@ -2,7 +2,6 @@ package io.quorate.subtree;
 
 import io.quorate.client.Client;
 import io.quorate.client.Failure;
-import io.quorate.client.RequestException;
 import io.quorate.protocol.client.Request;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -26,12 +25,7 @@ public final class SubtreeDeletion {
     /// @return the number of deleted znodes
     public static long delete(Client client, String top, int batch, Omissions omissions) throws InterruptedException {
         SubtreeDeletion deletion = new SubtreeDeletion(client, omissions);
-        MultiPipeline multis = new MultiPipeline(
-                client,
-                MAX_IN_FLIGHT,
-                batch,
-                MultiPipeline.DEFAULT_BYTES,
-                (deletes, ignored) -> deletion.deleteSingly(deletes));
+        MultiPipeline multis = deletion.multis(MAX_IN_FLIGHT, batch, MultiPipeline.DEFAULT_BYTES);
         // A znode that cannot be read can be deleted if it has no children.
         SubtreeWalk walk = new SubtreeWalk(client, top, SubtreeWalk.ALL, new Omissions());
         Deque<Request> parents = new ArrayDeque<>();
@@ -45,15 +39,21 @@ public final class SubtreeDeletion {
         return multis.applied() + deletion.deletedSingly;
     }
 
-    /// Deletes only these znodes, with one request for each.
+    /// Deletes only these znodes.
     ///
     /// @param paths parents before their children
     /// @return the number of deleted znodes
-    public static long deleteSingly(Client client, List<String> paths, Omissions omissions)
+    public static long delete(Client client, List<String> paths, int maxRequestBytes, Omissions omissions)
             throws InterruptedException {
         SubtreeDeletion deletion = new SubtreeDeletion(client, omissions);
-        deletion.deleteSingly(requests(paths));
-        return deletion.deletedSingly;
+        // With more in flight, a failed multi would fail those with the parents of its znodes.
+        MultiPipeline multis = deletion.multis(1, MultiPipeline.DEFAULT_OPERATIONS, maxRequestBytes);
+        multis.finish(requests(paths));
+        return multis.applied() + deletion.deletedSingly;
+    }
+
+    private MultiPipeline multis(int maxInFlight, int batch, int maxBytes) {
+        return new MultiPipeline(client, maxInFlight, batch, maxBytes, (deletes, ignored) -> deleteSingly(deletes));
     }
 
     /// @param paths parents before their children
@@ -65,18 +65,20 @@ public final class SubtreeDeletion {
 
     /// One failure fails a whole multi.
     private void deleteSingly(List<Request> deletes) throws InterruptedException {
+        // If the first failure ends the deletion, no request may follow it.
+        Pipeline pipeline = omissions.areForbidden() ? new Pipeline(1) : new Pipeline();
         for (Request delete : deletes) {
             String path = String.valueOf(delete.path());
-            try {
-                var _ = Client.await(client.delete(path, Client.ANY_VERSION));
-                deletedSingly++;
-            } catch (RequestException e) {
+            deletedSingly++;
+            pipeline.send(() -> client.delete(path, Client.ANY_VERSION), path.length(), e -> {
+                deletedSingly--;
                 if (e.is(Failure.NOT_EMPTY)) {
                     omissions.add(path, "it still has children");
                 } else if (!e.is(Failure.NO_NODE)) {
                     omissions.add(path, e, "delete it");
                 }
-            }
+            });
         }
+        pipeline.finish();
     }
 }

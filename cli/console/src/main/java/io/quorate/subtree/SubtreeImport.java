@@ -1,9 +1,9 @@
 package io.quorate.subtree;
 
 import io.quorate.client.Client;
-import io.quorate.client.Failure;
 import io.quorate.client.RequestException;
 import io.quorate.model.Acl;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// Creates the znodes of an exported file: call {@link #check} for each, then {@link #add} for each, then
@@ -13,21 +13,23 @@ public final class SubtreeImport {
     private final Client client;
     private final String from;
     private final String to;
-    private final boolean overwrites;
-    private final Pipeline pipeline = new Pipeline();
+    private final ZnodeWriter writer;
     private final PermissionProbe probe;
     private final CounterGaps gaps = new CounterGaps();
     private final NotKept notKept = new NotKept();
-    private boolean begun;
+    private final AtomicLong skipped = new AtomicLong();
 
     /// @param from the top of the subtree in the file
     /// @param to the path that replaces it
-    public SubtreeImport(Client client, String from, String to, boolean overwrites) {
+    /// @param maxRequestBytes a size that the server accepts
+    public SubtreeImport(Client client, String from, String to, boolean overwrites, int maxRequestBytes) {
         this.client = client;
         this.probe = new PermissionProbe(client, to);
         this.from = from;
         this.to = to;
-        this.overwrites = overwrites;
+        // The txn is larger than the request, as `auth` in an ACL is replaced by the client's logins.
+        int maxBytes = Math.min(maxRequestBytes, MultiPipeline.DEFAULT_BYTES) / 2;
+        this.writer = new ZnodeWriter(client, to, overwrites, maxBytes, notKept);
     }
 
     /// Changes nothing.
@@ -39,7 +41,7 @@ public final class SubtreeImport {
         if (next != null
                 && ZnodePaths.isWithin(next.path(), exported.path())
                 && !path.equals("/")
-                && !(exported.ifMissing() && exists(path))) {
+                && !(exported.ifMissing() && Calls.exists(client, path))) {
             probe.requireCreate(path, exported.aclOfNewZnode());
         }
     }
@@ -53,61 +55,34 @@ public final class SubtreeImport {
                     && (znode.dataBytes() > 0 || !znode.aclOfNewZnode().equals(Acl.OPEN))) {
                 notKept.add(NotKept.Kind.ROOT, "/");
             }
-            return;
+            skip();
+        } else if (znode.ifMissing() && Calls.exists(client, znode.path())) {
+            skip();
+        } else {
+            writer.add(znode);
         }
-        if (znode.ifMissing() && exists(znode.path())) {
-            return;
-        }
-        pipeline.send(() -> znode.create(client), znode.requestBytes(), failure -> retry(znode, failure));
-        if (!begun) {
-            // Nothing else is created unless the first znode succeeds.
-            begun = true;
-            flush();
-        }
+    }
+
+    private void skip() throws InterruptedException {
+        // It counts as done only after those before it.
+        flush();
+        skipped.incrementAndGet();
+    }
+
+    /// How many of the added znodes are done. After a failure, the next one has caused it, and no later one is written.
+    /// Any thread may call this.
+    public long done() {
+        return skipped.get() + writer.written();
     }
 
     /// Waits until all znodes that were added are created.
     public void flush() throws InterruptedException {
-        pipeline.finish();
+        writer.flush();
     }
 
     /// Raises the counters, so that new sequential children do not reuse numbers.
     public NotKept finish() throws InterruptedException {
         gaps.close(client, Long.MAX_VALUE, notKept);
         return notKept;
-    }
-
-    private void retry(ExportedZnode znode, RequestException failure) throws InterruptedException {
-        if (failure.is(Failure.NO_NODE)) {
-            createParents(znode.path());
-            var _ = Client.await(znode.create(client));
-        } else if (failure.is(Failure.NODE_EXISTS) && overwrites) {
-            if (!znode.overwrite(client).equals(znode.aclOfNewZnode())) {
-                notKept.add(NotKept.Kind.OPEN_ACL, znode.path());
-            }
-            if (!znode.type().equals(ZnodeType.PERSISTENT)) {
-                notKept.add(NotKept.Kind.TYPE, znode.path());
-            }
-        } else {
-            throw failure;
-        }
-    }
-
-    /// Creates the missing znodes from the top down to the parent of `path`, as if the file listed only their paths.
-    private void createParents(String path) throws InterruptedException {
-        for (int end = path.indexOf('/', to.length()); end != -1; end = path.indexOf('/', end + 1)) {
-            String parent = path.substring(0, end);
-            if (!exists(parent)) {
-                Parents.createIfAbsent(client, parent, new byte[0], Acl.OPEN);
-                notKept.add(NotKept.Kind.PARENT, parent);
-            }
-        }
-    }
-
-    /// A znode that this client may not read exists.
-    private boolean exists(String path) throws InterruptedException {
-        return Calls.awaitUnless(Failure.NO_AUTH, client.exists(path, false))
-                .map(stat -> stat.isPresent())
-                .orElse(true);
     }
 }

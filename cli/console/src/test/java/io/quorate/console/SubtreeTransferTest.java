@@ -1,6 +1,7 @@
 package io.quorate.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,6 +27,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Properties;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -174,6 +177,91 @@ final class SubtreeTransferTest {
                 """);
         assertThat(succeeded("GET", "export?path=/frozen", ""))
                 .contains("[ \"world:anyone:cdr\" ]", "\"counter\" : 5", "/frozen/b");
+    }
+
+    private static String childPath(String top, int number) {
+        return "%s/%04d".formatted(top, number);
+    }
+
+    /// `top` and its children.
+    private static String file(String top, int children, String fields) {
+        return IntStream.range(0, children)
+                .mapToObj(i -> ", {\"path\": \"" + childPath(top, i) + "\", " + fields + "}")
+                .collect(joining("", "{\"path\": \"%s\", \"znodes\": [{\"path\": \"%1$s\"}".formatted(top), "]}"));
+    }
+
+    /// The number of txns that a request takes, with the failed ones.
+    private static long txns(String method, String route, String body) throws Exception {
+        long before =
+                Client.await(client.setData("/", null, Client.ANY_VERSION)).mzxid();
+        succeeded(method, route, body);
+        return Client.await(client.setData("/", null, Client.ANY_VERSION)).mzxid() - before;
+    }
+
+    @Test
+    void manyZnodesShareATxn() throws Exception {
+        assertThat(txns("POST", "import?path=/many", file("/many", 2500, "\"data\": \"a\"")))
+                .isLessThan(20);
+        assertThat(txns("POST", "import?path=/many&overwrite=true", file("/many", 3000, "\"data\": \"b\"")))
+                .isLessThan(20);
+        for (int child : List.of(0, 2499, 2500, 2999)) {
+            assertThat(Client.await(client.getData(childPath("/many", child), false))
+                            .data())
+                    .containsExactly('b');
+        }
+        create("/many/denied", new byte[0], List.of(new Acl(Acl.ALL, new Identity("digest", "owner:hash"))));
+        assertThat(txns("DELETE", "subtree?path=/many&partial=true", "")).isLessThan(20);
+        assertThat(Client.await(client.exists("/many", false))).isEmpty();
+    }
+
+    @Test
+    void anImportStopsExactlyAtAConflict() throws Exception {
+        create("/conflict", new byte[0], Acl.OPEN);
+        create("/conflict/0700", new byte[] {1}, Acl.OPEN);
+        String file = file("/conflict", 1500, "\"data\": \"a\"").replaceFirst("}", ", \"ifMissing\": true}");
+
+        HttpResponse<String> response = send("POST", "import?path=/conflict", BodyPublishers.ofString(file));
+
+        assertThat(response.body()).contains("Only 701 of 1501 znodes", "NodeExists for /conflict/0700");
+        assertThat(Client.await(client.getAllChildrenNumber("/conflict"))).isEqualTo(701);
+        assertThat(Client.await(client.getData("/conflict/0700", false)).data()).containsExactly(1);
+    }
+
+    @Test
+    void anOverwriteChangesAclsAndStopsExactlyAtAMissingPermission() throws Exception {
+        succeeded("POST", "import?path=/over", file("/over", 300, "\"data\": \"a\""));
+        List<Acl> own = List.of(new Acl(Acl.ALL, new Identity("ip", "127.0.0.1")));
+        Client.await(client.setAcl("/over/0100", own, Client.ANY_VERSION));
+        assertThat(succeeded("POST", "import?path=/over&overwrite=true", file("/over", 300, "\"data\": \"b\"")))
+                .contains("keep their ACL, as the file gives none: 1, such as /over/0100");
+        assertThat(Client.await(client.getAcl("/over/0100")).acl()).isEqualTo(own);
+
+        Client.await(client.setAcl("/over/0200", Acl.READ_ONLY, Client.ANY_VERSION));
+        String file = file("/over", 300, "\"data\": \"c\", \"acl\": [\"world:anyone:cdrwa\"]");
+        assertThat(send("POST", "import?path=/over&overwrite=true", BodyPublishers.ofString(file))
+                        .body())
+                .contains("Only 201 of 301 znodes", "NO_AUTH");
+        assertThat(Client.await(client.getAcl("/over/0100")).acl()).isEqualTo(Acl.OPEN);
+        assertThat(Client.await(client.getData("/over/0199", false)).data()).containsExactly('c');
+        assertThat(Client.await(client.getData("/over/0201", false)).data()).containsExactly('b');
+    }
+
+    @Test
+    void onlyThePageOfAnImportLearnsItsProgress() throws Exception {
+        String file = file("/slow", 2000, "\"data\": \"a\"");
+        String own = "";
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            // An import may end between two questions.
+            while (!own.contains("\"total\" : 2001")) {
+                var run = threads.submit(() -> succeeded("POST", "import?path=/slow&overwrite=true&progress=p", file));
+                while (!run.isDone() && !own.contains("total")) {
+                    own = succeeded("GET", "progress?id=p", "");
+                    assertThat(succeeded("GET", "progress?id=q", "")).doesNotContain("total");
+                }
+                assertThat(run.get()).contains("\"count\" : 2001");
+            }
+        }
+        assertThat(succeeded("GET", "progress?id=p", "")).doesNotContain("total");
     }
 
     @Test

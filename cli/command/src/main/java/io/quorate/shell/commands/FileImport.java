@@ -90,20 +90,21 @@ final class FileImport {
         long total = visited.get();
         String to = arguments.count() > 1 ? arguments.path(1) : from;
         check.finish(from, to);
+        SubtreeImport run = new SubtreeImport(shell.client(), from, to, arguments.has("f"), check.acceptedBytes());
         if (isSorted) {
-            create(visitor -> read(file, visitor), total, from, to);
+            create(run, visitor -> read(file, visitor), total, to);
             return;
         }
         try (ExportOrder sorted = new ExportOrder()) {
             show("Sorting", total);
             read(file, (listed, next) -> sorted.add(listed));
             sorted.sort();
-            create(visitor -> read(sorted, visitor), total, from, to);
+            create(run, visitor -> read(sorted, visitor), total, to);
         }
     }
 
-    private void create(Ordered znodes, long total, String from, String to) throws IOException, InterruptedException {
-        SubtreeImport run = new SubtreeImport(shell.client(), from, to, arguments.has("f"));
+    private void create(SubtreeImport run, Ordered znodes, long total, String to)
+            throws IOException, InterruptedException {
         if (hasAcls) {
             show("Checking the ACLs", total);
             znodes.forEach((listed, next) -> run.check(listed.znode(), next == null ? null : next.znode()));

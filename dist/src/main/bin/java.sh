@@ -8,7 +8,7 @@
 #   server_options FLAGS... the same for servers
 #   client_options [HEAP]   sets JVM_OPTIONS for short commands, including CLIENT_JVMFLAGS and JVMFLAGS
 #   add_collector NAME      adds a garbage collector to JVM_OPTIONS unless the flags have chosen one
-#   add_cache LIB NAME      adds the AOT cache of servers (quorate) or of the shell (shell) to JVM_OPTIONS, if one fits
+#   add_cache LIB NAME      adds the AOT cache of servers (quorate), the shell (shell) or other commands (command), if it fits
 #   add_terminal            adds to JVM_OPTIONS which standard streams are terminals
 #   class_path LIB          prints the jars in a directory as a class path
 #   use_utf8                makes JVMs that are started from this shell use UTF-8 for file names
@@ -16,8 +16,9 @@
 # The oldest Java that runs and builds Quorate.
 QUORATE_JDK_RELEASE=25
 
-# The feature release of the Java in a home, read from its `release` file: running the JVM takes 40 times as long.
-java_release_of() {
+# Sets `java_release` to the feature release of the Java in a home. Its `release` file has it: running the JVM takes 40
+# times as long. Each command needs it twice, and printing it would cost a process each time.
+read_java_release() {
   local version="" line
   if [ -r "$1/release" ]; then
     while [ -z "$version" ] && IFS= read -r line; do
@@ -33,27 +34,29 @@ java_release_of() {
   if [ -z "$version" ]; then
     version=$("$1/bin/java" -version 2>&1 | sed -n 's/.* version "\([0-9][0-9]*\).*/\1/p' | head -n 1)
   fi
-  echo "${version:-0}"
+  java_release=${version:-0}
 }
 
-# java_is_usable HOME jre|jdk
+# java_is_usable HOME jre|jdk. If it succeeds, `java_release` is set.
 java_is_usable() {
   [ -x "$1/bin/java" ] || return 1
   [ "$2" != jdk ] || [ -x "$1/bin/javac" ] || return 1
-  [ "$(java_release_of "$1")" -ge "$QUORATE_JDK_RELEASE" ]
+  read_java_release "$1"
+  [ "$java_release" -ge "$QUORATE_JDK_RELEASE" ]
 }
 
 # java_home_of PROGRAM. Follows symbolic links without `readlink -f`, which old macOS lacks.
 java_home_of() {
   local file=$1 target home
+  [[ $file = */* ]] || file=./$file
   while [ -L "$file" ]; do
     target=$(readlink "$file")
     case $target in
       /*) file=$target ;;
-      *) file=$(dirname "$file")/$target ;;
+      *) file=${file%/*}/$target ;;
     esac
   done
-  home=$(cd -P "$(dirname "$file")/.." 2>/dev/null && pwd) || return 1
+  home=$(cd -P "${file%/*}/.." 2>/dev/null && pwd) || return 1
   if only_forwards "$home"; then
     home=$(unset JAVA_HOME && "$1" -XshowSettings:properties -version 2>&1 </dev/null | sed -n 's/^ *java\.home = //p')
   fi
@@ -82,7 +85,7 @@ chosen_java_home() {
 QUORATE_HOME=${QUORATE_HOME:-}
 
 find_java() {
-  local need=$1 home best="" best_release=0 release
+  local need=$1 home best="" best_release=0
   # The user's choice comes first, even if a newer Java is installed.
   if home=$(chosen_java_home) && java_is_usable "$home" "$need"; then
     echo "$home"
@@ -110,10 +113,9 @@ find_java() {
     "${HOME:-/nowhere}"/.local/share/mise/installs/java/* \
     "${HOME:-/nowhere}"/.gradle/jdks/*; do
     java_is_usable "$home" "$need" || continue
-    release=$(java_release_of "$home")
-    if [ -z "$best" ] || [ "$release" -lt "$best_release" ]; then
+    if [ -z "$best" ] || [ "$java_release" -lt "$best_release" ]; then
       best=$home
-      best_release=$release
+      best_release=$java_release
     fi
   done
   [ -n "$best" ] && echo "$best"
@@ -124,14 +126,16 @@ explain_java() {
   [ "$1" != jdk ] || what="a JDK"
   if [ -n "${JAVA_HOME:-}" ]; then
     if home=$(chosen_java_home); then
-      seen=" (JAVA_HOME is Java $(java_release_of "$home"))"
+      read_java_release "$home"
+      seen=" (JAVA_HOME is Java $java_release)"
     elif [ -x "$JAVA_HOME/bin/java" ]; then
       seen=" (JAVA_HOME is $JAVA_HOME, whose bin/java finds no Java)"
     else
       seen=" (JAVA_HOME is $JAVA_HOME, where there is no bin/java)"
     fi
   elif home=$(java_home_on_path) && [ -x "$home/bin/java" ]; then
-    seen=" (java on the PATH is Java $(java_release_of "$home"))"
+    read_java_release "$home"
+    seen=" (java on the PATH is Java $java_release)"
   fi
   case $(uname -s) in
     Darwin) get="'brew install openjdk@$release'" ;;
@@ -191,7 +195,8 @@ jvm_options() {
     -XX:+IgnoreUnrecognizedVMOptions
   )
   # Without Unsafe, Netty makes a start take a tenth more CPU time. A later Java will reject the option.
-  [ "$(java_release_of "$JAVA_HOME")" != 25 ] || JVM_OPTIONS+=(--sun-misc-unsafe-memory-access=allow)
+  read_java_release "$JAVA_HOME"
+  [ "$java_release" != 25 ] || JVM_OPTIONS+=(--sun-misc-unsafe-memory-access=allow)
   add_flags "$@"
   fit_heap
 }

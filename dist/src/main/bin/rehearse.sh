@@ -9,8 +9,9 @@ lib=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/../lib" && pwd) && JAVA_HOME=$(cd -P
 . "$lib/../bin/java.sh"
 caches=$lib
 yielding=()
+CACHES=(quorate.aot shell.aot command.aot)
 
-# A rehearsal takes 430 MB of memory and 65 MB on the disk. The server may need more meanwhile.
+# A rehearsal takes 430 MB of memory and 90 MB on the disk. The server may need more meanwhile.
 NEEDED_KB=1000000
 
 skip() {
@@ -36,21 +37,22 @@ require_room() {
   df -Pk "$caches" | awk -v need=$NEEDED_KB 'NR == 2 { exit $4 < need }' || skip "the disk of $caches is nearly full"
 }
 
-# The shell has its own cache: linking the classes of a server would take longer than a short command runs.
+# A JVM links all classes of its cache at the start. So the shell and the other commands have small caches of their own.
 rehearse() {
   # The rehearsal is too short for the optimizing compiler to pay off, and is no server that `jps` should list.
-  local shell common=(-XX:TieredStopAtLevel=1 -XX:+PerfDisableSharedMem "${NO_CACHED_CODE[@]}")
+  local java common=(-XX:TieredStopAtLevel=1 -XX:+PerfDisableSharedMem "${NO_CACHED_CODE[@]}")
   # Warnings about each class that is left out would hide the cause of a failure.
   common+=(-Xlog:aot=error -cp "$(class_path "$lib")")
+  # Profiles would make each start compile the hot methods of the rehearsal at once, and a server's reads slower.
+  common+=(-XX:-AOTRecordTraining)
   client_options
-  shell=("$JAVA_HOME/bin/java" "${JVM_OPTIONS[@]}" "${common[@]}" -XX:AOTCacheOutput=shell.aot io.quorate.shell.ShellMain)
-  # Profiles would make each start compile the hot methods of the rehearsal at once, and reads slower.
-  server_options -Xmx256m -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining "-Dlogback.configurationFile=$lib/../conf/logback.xml"
+  java=("$JAVA_HOME/bin/java" "${JVM_OPTIONS[@]}" "${common[@]}")
+  server_options -Xmx256m "-Dlogback.configurationFile=$lib/../conf/logback.xml"
   add_collector G1GC
   ${yielding[@]+"${yielding[@]}"} "$JAVA_HOME/bin/java" "${JVM_OPTIONS[@]}" "${common[@]}" -XX:AOTCacheOutput=quorate.aot \
-    io.quorate.runtime.QuorateMain rehearse servers -- "${shell[@]}" &&
+    io.quorate.runtime.QuorateMain rehearse servers -- "${java[@]}" &&
     # The JVM does not check a cache's content, so it must be whole after a power failure.
-    chmod a+r quorate.aot shell.aot && sync quorate.aot shell.aot
+    chmod a+r "${CACHES[@]}" && sync "${CACHES[@]}"
 }
 
 clean_up() {
@@ -88,12 +90,12 @@ rehearsal=$!
 set +m
 
 if wait "$rehearsal"; then
-  rm -f ../aot.stamp && mv -f quorate.aot shell.aot .. && mv -f aot.stamp .. || exit 1
+  rm -f ../aot.stamp && mv -f "${CACHES[@]}" .. && mv -f aot.stamp .. || exit 1
   echo "Wrote the AOT caches to $caches. Servers and commands start faster from now on."
 else
   tail -n 40 log >&2
   echo "No AOT cache was written, so starts are slower. To try again, run 'quorate rehearse'." >&2
   # The stamp without the caches keeps servers from trying again.
-  [ -z "${yielding:-}" ] || { rm -f ../quorate.aot ../shell.aot && mv -f aot.stamp ..; }
+  [ -z "${yielding:-}" ] || { rm -f "${CACHES[@]/#/../}" && mv -f aot.stamp ..; }
   exit 1
 fi

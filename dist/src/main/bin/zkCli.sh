@@ -9,7 +9,8 @@ while [ -L "$here" ]; do
     *) here=$(dirname "$here")/$link ;;
   esac
 done
-ZOOBINDIR=$(cd -P "$(dirname "$here")" && pwd)
+[[ $here = */* ]] || here=./$here
+ZOOBINDIR=$(cd -P "${here%/*}/" && pwd)
 # shellcheck source=zkEnv.sh
 . "$ZOOBINDIR/zkEnv.sh"
 

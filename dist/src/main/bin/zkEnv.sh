@@ -171,8 +171,10 @@ beside_config() {
 directory_of() {
   local meant named
   meant=$(beside_config "$(setting "$1")")
-  named=$(beside_config "$(written "$1")")
-  if [ "$named" != "$meant" ] && [ ! -d "$meant/version-2" ] && [ -d "$named/version-2" ]; then meant=$named; fi
+  if [ ! -d "$meant/version-2" ]; then
+    named=$(beside_config "$(written "$1")")
+    [ ! -d "$named/version-2" ] || meant=$named
+  fi
   printf '%s\n' "$meant"
 }
 

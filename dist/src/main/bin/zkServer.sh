@@ -10,7 +10,8 @@ while [ -L "$here" ]; do
     *) here=$(dirname "$here")/$link ;;
   esac
 done
-ZOOBINDIR=$(cd -P "$(dirname "$here")" && pwd)
+[[ $here = */* ]] || here=./$here
+ZOOBINDIR=$(cd -P "${here%/*}/" && pwd)
 # shellcheck source=zkEnv.sh
 . "$ZOOBINDIR/zkEnv.sh"
 # shellcheck source=server.sh
@@ -30,13 +31,11 @@ fi
 echo "Using config: $ZOOCFG" >&2
 
 ZOO_DATADIR=$(directory_of dataDir)
-ZOO_DATALOGDIR=$(directory_of dataLogDir)
-ZOO_DATALOGDIR=${ZOO_DATALOGDIR:-$ZOO_DATADIR}
 ZOOPIDFILE=${ZOOPIDFILE:-$ZOO_DATADIR/zookeeper_server.pid}
 _ZOO_DAEMON_OUT=$ZOO_LOG_DIR/zookeeper-${USER:-$(id -un)}-server-${HOSTNAME:-$(uname -n)}.out
 
 prepare_directories() { # prepare_directories EXIT_CODE_FOR_AN_INVALID_CONFIGURATION
-  local directory other
+  local directory other logs
   if [ ! -r "$ZOOCFG" ]; then
     echo "There is no configuration $ZOOCFG to read: copy $ZOOKEEPER_PREFIX/conf/zoo_sample.cfg there and adapt it." >&2
     exit "$1"
@@ -48,7 +47,8 @@ prepare_directories() { # prepare_directories EXIT_CODE_FOR_AN_INVALID_CONFIGURA
     exit "$1"
   fi
   if [ -n "${ZOO_DATADIR_AUTOCREATE_DISABLE:-}" ]; then
-    for directory in "$ZOO_DATADIR/version-2" "$ZOO_DATALOGDIR/version-2"; do
+    logs=$(directory_of dataLogDir)
+    for directory in "$ZOO_DATADIR/version-2" "${logs:-$ZOO_DATADIR}/version-2"; do
       if [ ! -d "$directory" ]; then
         echo "The data directory $directory does not exist, and ZOO_DATADIR_AUTOCREATE_DISABLE forbids to create it." >&2
         exit 1
@@ -308,6 +308,7 @@ case $verb in
   print-classpath) echo "CLASSPATH=$CLASSPATH" ;;
   reload)
     client_options
+    add_cache "$ZOOKEEPER_PREFIX/lib" command
     exec "$JAVA" "${JVM_OPTIONS[@]}" -cp "$CLASSPATH" io.quorate.runtime.QuorateMain reload --config "$ZOOCFG"
     ;;
   *)

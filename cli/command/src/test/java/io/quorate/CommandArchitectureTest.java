@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import io.quorate.client.Client;
 import io.quorate.console.ConsoleProvider;
 import io.quorate.runtime.QuorateMain;
+import io.quorate.runtime.RootCommand;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Command;
 
@@ -75,7 +76,7 @@ final class CommandArchitectureTest {
         noClasses()
                 .that(resideOutsideOfPackages(TOOLS))
                 .and()
-                .doNotBelongToAnyOf(QuorateMain.class)
+                .doNotBelongToAnyOf(QuorateMain.class, RootCommand.class)
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(TOOLS))
                 .check(ALL);

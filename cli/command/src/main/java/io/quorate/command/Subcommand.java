@@ -8,6 +8,7 @@ import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.file.AccessDeniedException;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -19,11 +20,17 @@ public abstract class Subcommand implements Callable<Integer> {
     /// The exit code for invalid arguments.
     public static final int INVALID = 2;
 
+    /// Null if the command runs without picocli.
     @Spec
-    private CommandSpec spec = CommandSpec.create();
+    private @Nullable CommandSpec spec;
 
     private boolean blamesArguments;
     private @Nullable BufferedReader answers;
+
+    private static final class Streams {
+        static final PrintWriter OUT = new PrintWriter(System.out, true, TerminalWriter.charset());
+        static final PrintWriter ERR = new PrintWriter(System.err, true, TerminalWriter.charset());
+    }
 
     /// Returns the exit code.
     protected abstract int run() throws IOException, InterruptedException;
@@ -50,15 +57,15 @@ public abstract class Subcommand implements Callable<Integer> {
     }
 
     protected final CommandLine commandLine() {
-        return spec.commandLine();
+        return Objects.requireNonNull(spec).commandLine();
     }
 
     protected PrintWriter out() {
-        return commandLine().getOut();
+        return spec == null ? Streams.OUT : commandLine().getOut();
     }
 
     protected final PrintWriter err() {
-        return commandLine().getErr();
+        return spec == null ? Streams.ERR : commandLine().getErr();
     }
 
     protected final void say(String line) {

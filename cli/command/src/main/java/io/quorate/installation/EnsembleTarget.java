@@ -21,15 +21,25 @@ import org.jspecify.annotations.Nullable;
 
 /// The ensemble that a command is meant for. The first of these decides: `--server`, `--config`, `QUORATE_SERVER`, the
 /// {@link Installation}, and `localhost:2181`.
-///
-/// @param servers from the option or the variable
-/// @param configOption the value of `--config`
-/// @param auth the value of `--auth`
-public record EnsembleTarget(
-        @Nullable String servers,
-        @Nullable Path configOption,
-        ClientConfiguration client,
-        @Nullable String auth) {
+public final class EnsembleTarget {
+    private final @Nullable String servers;
+    private final @Nullable Path configOption;
+    private final ClientConfiguration client;
+    private final @Nullable String auth;
+
+    /// Finding it reads the command lines of all processes, so that is done once.
+    private @Nullable ConfiguredServer configured;
+
+    private boolean wasSearched;
+
+    private EnsembleTarget(
+            @Nullable String servers, @Nullable Path configOption, ClientConfiguration client, @Nullable String auth) {
+        this.servers = servers;
+        this.configOption = configOption;
+        this.client = client;
+        this.auth = auth;
+    }
+
     public static EnsembleTarget of(
             @Nullable String servers,
             @Nullable Path config,
@@ -41,6 +51,25 @@ public record EnsembleTarget(
         return new EnsembleTarget(usesVariable ? variable : servers, config, client, auth);
     }
 
+    /// From the option or the variable.
+    public @Nullable String servers() {
+        return servers;
+    }
+
+    /// The value of `--config`.
+    public @Nullable Path configOption() {
+        return configOption;
+    }
+
+    public ClientConfiguration client() {
+        return client;
+    }
+
+    /// The value of `--auth`.
+    public @Nullable String auth() {
+        return auth;
+    }
+
     /// The configuration of one of its servers. That of the installation may belong to another ensemble than named
     /// servers.
     public Optional<Path> configFile() {
@@ -49,18 +78,25 @@ public record EnsembleTarget(
                 : Installation.serverConfig().filter(Files::isReadable);
     }
 
-    public Optional<ConfiguredServer> configured() {
-        return configFile().map(file -> {
-            try {
-                ConfiguredServer server = ConfiguredServer.read(file, null, null);
-                if (configOption != null && server.entries().isEmpty()) {
-                    throw new IOException(server.configError().orElse("it is empty"));
-                }
-                return server;
-            } catch (IOException e) {
-                throw new CommandException("Cannot use " + file + ": " + e.getMessage());
+    /// As it was at the first call.
+    public synchronized Optional<ConfiguredServer> configured() {
+        if (!wasSearched) {
+            configured = configFile().map(this::read).orElse(null);
+            wasSearched = true;
+        }
+        return Optional.ofNullable(configured);
+    }
+
+    private ConfiguredServer read(Path file) {
+        try {
+            ConfiguredServer server = ConfiguredServer.read(file, null, null);
+            if (configOption != null && server.entries().isEmpty()) {
+                throw new IOException(server.configError().orElse("it is empty"));
             }
-        });
+            return server;
+        } catch (IOException e) {
+            throw new CommandException("Cannot use " + file + ": " + e.getMessage());
+        }
     }
 
     /// The servers to ask first.

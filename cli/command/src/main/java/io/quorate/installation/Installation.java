@@ -24,8 +24,11 @@ public final class Installation {
     public static Optional<Path> serverConfig() {
         Optional<Path> own = zooCfg();
         List<Path> ups = runningUps();
-        if (own.isEmpty() && ups.size() <= 1) {
-            return ups.stream().findFirst();
+        if (ups.isEmpty()) {
+            return own;
+        }
+        if (own.isEmpty() && ups.size() == 1) {
+            return Optional.of(ups.getFirst());
         }
         String port = own.map(Installation::clientPort).orElse(Integer.toString(ServerAddress.DEFAULT_PORT));
         return ups.stream()
@@ -50,10 +53,11 @@ public final class Installation {
             return List.of();
         }
         List<String> words = List.of("-Dquorate.home=" + home, "io.quorate.runtime.QuorateMain", "up");
-        Optional<String> user = ProcessHandle.current().info().user();
         return ProcessHandle.allProcesses()
-                .filter(process -> ServerProcessFinder.arguments(process).containsAll(words)
-                        && process.info().user().equals(user))
+                .filter(process -> ServerProcessFinder.hasArguments(process, words)
+                        && process.info()
+                                .user()
+                                .equals(ProcessHandle.current().info().user()))
                 .flatMap(up -> ServerProcessFinder.configFiles(up.children()).keySet().stream()
                         .limit(1))
                 .toList();

@@ -8,7 +8,9 @@ import io.quorate.storage.ForeignFiles;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.survey.Part;
 import io.quorate.survey.Surveyor;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -87,14 +89,29 @@ public final class ServerProcessFinder {
 
     /// Empty if they are unknown. `ProcessHandle` cuts long command lines, and class paths are long.
     public static List<String> arguments(ProcessHandle process) {
-        Path file = Path.of("/proc", Long.toString(process.pid()), "cmdline");
-        try {
-            return Stream.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8).split("\0", -1))
-                    .filter(argument -> !argument.isEmpty())
-                    .toList();
+        return Stream.of(commandLine(process).split("\0", -1))
+                .filter(argument -> !argument.isEmpty())
+                .toList();
+    }
+
+    /// Each command asks this about all processes, before the JVM has compiled anything. So it splits few lines.
+    static boolean hasArguments(ProcessHandle process, List<String> wanted) {
+        String line = commandLine(process);
+        for (String argument : wanted) {
+            if (!line.contains(argument)) {
+                return false;
+            }
+        }
+        return arguments(process).containsAll(wanted);
+    }
+
+    /// With a zero between the arguments.
+    private static String commandLine(ProcessHandle process) {
+        try (InputStream in = new FileInputStream("/proc/" + process.pid() + "/cmdline")) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException ignored) {
             // The process has ended, or this system has no /proc.
-            return process.info().arguments().map(List::of).orElse(List.of());
+            return String.join("\0", process.info().arguments().map(List::of).orElse(List.of()));
         }
     }
 

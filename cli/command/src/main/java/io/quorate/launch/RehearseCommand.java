@@ -1,6 +1,5 @@
 package io.quorate.launch;
 
-import io.quorate.admin.json.JsonRecords;
 import io.quorate.command.CommandException;
 import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
@@ -55,9 +54,9 @@ public final class RehearseCommand implements Callable<Integer> {
 
     @Parameters(
             index = "1..*",
-            paramLabel = "SHELL",
-            description = "A command that starts a shell; typical commands are sent to it.")
-    private List<String> shell = List.of();
+            paramLabel = "JAVA",
+            description = "Java with the options and class path of short commands, whose caches are then written too.")
+    private List<String> java = List.of();
 
     @Override
     public Integer call() throws InvalidConfigException, IOException, InterruptedException {
@@ -72,8 +71,9 @@ public final class RehearseCommand implements Callable<Integer> {
                 awaitServing(server);
                 use(server);
             }
-            if (!shell.isEmpty()) {
-                useShell(servers.getFirst());
+            if (!java.isEmpty()) {
+                useCommands(ensemble.servers()
+                        .get(servers.indexOf(leaderLast(servers).getLast())));
             }
             fill(servers.getFirst());
             stopLeaderUnderLoad(servers);
@@ -81,8 +81,6 @@ public final class RehearseCommand implements Callable<Integer> {
             servers.forEach(Server::close);
         }
         start(ensemble.servers().getFirst()).close();
-        // `status` and other commands share this cache, and would take 0.2 s longer to load Jackson's databind.
-        var _ = JsonRecords.tree("{\"conditions\": [\"\", 1, true]}");
         return 0;
     }
 
@@ -165,10 +163,14 @@ public final class RehearseCommand implements Callable<Integer> {
         }
     }
 
-    private static void stopLeaderUnderLoad(List<Server> servers) throws InterruptedException {
-        List<Server> leaderLast = servers.stream()
+    private static List<Server> leaderLast(List<Server> servers) {
+        return servers.stream()
                 .sorted(Comparator.comparing(server -> server.status().state() == ServerState.LEADING))
                 .toList();
+    }
+
+    private static void stopLeaderUnderLoad(List<Server> servers) throws InterruptedException {
+        List<Server> leaderLast = leaderLast(servers);
         List<Request> writes = Collections.nCopies(AT_ONCE, new Request.SetData("/many", new byte[100], -1));
         Thread stop = new Thread(leaderLast.getLast()::close, "stop-leader");
         try (var session = connect(leaderLast.getFirst())) {
@@ -182,16 +184,11 @@ public final class RehearseCommand implements Callable<Integer> {
         stop.join();
     }
 
-    /// Sends frequent commands to the shell.
-    private void useShell(Server server) throws IOException, InterruptedException {
-        var command = new ArrayList<>(shell);
-        command.addAll(List.of("-server", "localhost:" + server.clientPort()));
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .inheritIO()
-                .redirectInput(Redirect.PIPE)
-                .start();
-        try (Writer input = process.outputWriter()) {
+    /// Runs the shell and `status`, each in a JVM that writes a cache of its own.
+    private void useCommands(LocalServer server) throws IOException, InterruptedException {
+        Process shell =
+                startJava("shell", server, "io.quorate.shell.ShellRehearsal", "localhost:" + server.clientPort());
+        try (Writer input = shell.outputWriter()) {
             input.write("""
                     create /by-shell text
                     ls -R /
@@ -203,7 +200,27 @@ public final class RehearseCommand implements Callable<Integer> {
                     quit
                     """);
         }
-        // The shell writes its cache before it exits, and may have the lowest priority on a busy machine.
+        await(shell);
+        await(startJava("command", server, "io.quorate.runtime.QuorateMain", "status"));
+    }
+
+    private Process startJava(String cache, LocalServer server, String... main) throws IOException {
+        var command = new ArrayList<>(java);
+        command.add("-XX:AOTCacheOutput=" + cache + ".aot");
+        // As the script describes an installation.
+        command.addAll(List.of("-Dquorate.config=" + server.config(), "-Dquorate.home=" + directory));
+        command.addAll(List.of(main));
+        var builder = new ProcessBuilder(command);
+        // These variables would lead the command to the user's own ensemble.
+        builder.environment().keySet().removeIf(name -> name.startsWith("QUORATE_"));
+        return builder.redirectErrorStream(true)
+                .inheritIO()
+                .redirectInput(Redirect.PIPE)
+                .start();
+    }
+
+    /// A JVM writes its cache before it exits, and may have the lowest priority on a busy machine.
+    private static void await(Process process) throws InterruptedException {
         if (!process.waitFor(10, TimeUnit.MINUTES)) {
             process.destroyForcibly();
         }

@@ -71,6 +71,15 @@ public final class StatusCommand extends Subcommand {
             description = "With --can-stop: ask again for this long, while the answer can still become yes.")
     private @Nullable Integer waitSeconds;
 
+    /// The command, if its arguments are so plain that it needs no parser.
+    public static Optional<StatusCommand> ofPlain(List<String> arguments) {
+        return EnsembleOptions.ofPlain(arguments).map(options -> {
+            StatusCommand command = new StatusCommand();
+            command.ensemble = options;
+            return command;
+        });
+    }
+
     @Override
     protected int run() throws InterruptedException {
         blameArguments(true);

@@ -7,6 +7,7 @@ import io.quorate.client.ConnectionState;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.CommandException;
 import io.quorate.command.Credentials;
+import io.quorate.command.ProcessExit;
 import io.quorate.command.SavedText;
 import io.quorate.command.TerminalWriter;
 import io.quorate.probe.RunningServer;
@@ -50,7 +51,7 @@ public final class ShellMain {
         int code = run(arguments, style, TerminalOutput.isTerminal(), out, err);
         out.flush();
         err.flush();
-        System.exit(code);
+        ProcessExit.with(code);
     }
 
     /// @return the exit code

@@ -45,6 +45,7 @@ public record Cell(String text, @Nullable Double number, Tone tone) {
     }
 
     public boolean isKnown() {
-        return !equals(UNKNOWN);
+        // The first `equals` of a record takes a short command a tenth of its time.
+        return !text.equals(UNKNOWN.text) || number != null || tone != UNKNOWN.tone;
     }
 }

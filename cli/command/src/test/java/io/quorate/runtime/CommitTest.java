@@ -42,7 +42,7 @@ final class CommitTest {
     /// Scripts read the words before it by their position.
     @Test
     void endsTheLineOfQuorateVersion() {
-        assertThat(new QuorateMain.VersionText().getVersion()[0])
+        assertThat(new RootCommand.VersionText().getVersion()[0])
                 .matches("Quorate [\\d.]+, compatible with ZooKeeper [\\d.]+, on Java \\S+ \\(commit \\S+\\)");
     }
 }

@@ -15,6 +15,7 @@ public record SyncCheck(SessionId session, boolean isInSync, boolean flushes, St
     public static final SyncCheck NONE = new SyncCheck(SessionId.NONE, false, false, "");
 
     public boolean hasSession() {
-        return !session.equals(SessionId.NONE);
+        // The first `equals` of a record takes a short command a tenth of its time.
+        return session.value() != SessionId.NONE.value();
     }
 }

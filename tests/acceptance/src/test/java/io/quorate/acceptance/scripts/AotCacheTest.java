@@ -52,7 +52,7 @@ final class AotCacheTest extends OnTestbed {
                 """.formatted(file("")));
         assertThat(file("java/bin/java").toFile().setExecutable(true)).isTrue();
         write("limits", "CPU Quota: -1\nMemory Limit: Unlimited\n");
-        write("rehearsal", "touch quorate.aot shell.aot");
+        write("rehearsal", "touch quorate.aot shell.aot command.aot");
     }
 
     private Command script(String name, String argument) {
@@ -89,7 +89,8 @@ final class AotCacheTest extends OnTestbed {
     void theCachesAreWrittenOnceAndAgainAfterAChange(String changed) throws IOException {
         assertThat(serverCommand("home")).contains(WANTED).doesNotContain(USED);
         assertThat(besideServer()).startsWith("Wrote the AOT caches");
-        assertThat(inLib()).containsExactly("aot.stamp", "quorate-server.jar", "quorate.aot", "shell.aot");
+        assertThat(inLib())
+                .containsExactly("aot.stamp", "command.aot", "quorate-server.jar", "quorate.aot", "shell.aot");
         assertThat(serverCommand("home")).contains(USED).doesNotContain(WANTED);
         assertThat(besideServer()).isEmpty();
 

@@ -40,7 +40,7 @@ final class CheckoutTest extends OnTestbed {
         script(testbed.directory().resolve("java/bin/javac"), "");
         script(testbed.directory().resolve("java/bin/java"), """
                 for word in "$@"; do
-                  case $word in -XX:AOTCacheOutput=*) : >"${word#*=}" ;; esac
+                  case $word in -XX:AOTCacheOutput=*) touch quorate.aot shell.aot command.aot ;; esac
                 done
                 printf '%s\\n' "$@"
                 """);

@@ -94,7 +94,7 @@ final class ZnodeWriter {
         for (int i = 0; i < calls.size(); i++) {
             writes.add(new Write(batch.get(i), await(calls.get(i))));
         }
-        return writes;
+        return List.copyOf(writes);
     }
 
     private static Way wayOver(List<Acl> former, ExportedZnode znode) {

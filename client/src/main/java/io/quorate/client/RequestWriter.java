@@ -107,6 +107,10 @@ final class RequestWriter implements Runnable {
     }
 
     private void send() {
+        if (ended) {
+            // After an error on a caller's thread, `out` may have a part of a frame, or frames that were sent already.
+            return;
+        }
         try {
             connection.send(out);
         } catch (IOException e) {

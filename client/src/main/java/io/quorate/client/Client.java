@@ -286,22 +286,21 @@ public final class Client implements AutoCloseable {
 
     private <T extends Response> CompletableFuture<T> call(Request request, @Nullable String path, Class<T> type) {
         Call call = Call.of(request, path);
-        session.calls.add(call);
         // A call that times out after it was sent stays in the queue, to keep its place in the order of replies.
-        return call.answer()
-                .orTimeout(session.settings.requestTimeoutMillis(), TimeUnit.MILLISECONDS)
-                .handle((response, failure) -> {
-                    if (failure != null) {
-                        Throwable cause = cause(failure);
-                        throw new CompletionException(
-                                cause instanceof TimeoutException ? session.timedOut(path) : cause);
-                    }
-                    if (!type.isInstance(response)) {
-                        throw new CompletionException(
-                                RequestException.of(Failure.MARSHALLING_ERROR, path, "unexpected " + response));
-                    }
-                    return type.cast(response);
-                });
+        session.timeouts.add(call.answer());
+        session.send(call);
+        return call.answer().handle((response, failure) -> {
+            session.timeouts.forgetDone();
+            if (failure != null) {
+                Throwable cause = cause(failure);
+                throw new CompletionException(cause instanceof TimeoutException ? session.timedOut(path) : cause);
+            }
+            if (!type.isInstance(response)) {
+                throw new CompletionException(
+                        RequestException.of(Failure.MARSHALLING_ERROR, path, "unexpected " + response));
+            }
+            return type.cast(response);
+        });
     }
 
     private static <T> CompletableFuture<Void> done(CompletableFuture<T> call) {

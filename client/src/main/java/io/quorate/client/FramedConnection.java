@@ -1,9 +1,9 @@
 package io.quorate.client;
 
+import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.JuteWriter;
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,20 +16,18 @@ import org.jspecify.annotations.Nullable;
 /// thread can close it.
 final class FramedConnection implements AutoCloseable {
     private static final int MAX_WORD_BYTES = 1024;
-    private static final int BUFFER_BYTES = 64 * 1024;
 
     /// Below TLS, if that is used.
     private final Socket socket;
 
     private final @Nullable InetAddress address;
-    private final int maxFrameBytes;
-    private final DataInputStream in;
+    private final InputStream in;
+    private final FrameReader frames;
     private final OutputStream out;
 
     private final long deadlineNanos;
     private boolean hasDeadline = true;
     private int timeoutMillis;
-    private volatile boolean isReceiving;
 
     private FramedConnection(
             Socket socket,
@@ -41,14 +39,14 @@ final class FramedConnection implements AutoCloseable {
             throws IOException {
         this.socket = socket;
         this.address = address;
-        this.maxFrameBytes = settings.maxFrameBytes();
         this.timeoutMillis = timeoutMillis;
         this.deadlineNanos = deadlineNanos;
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(waitMillis(timeoutMillis, deadlineNanos));
         Tls tls = settings.tls();
         Socket top = tls == null ? socket : tls.over(socket, server);
-        this.in = new DataInputStream(new BufferedInputStream(top.getInputStream(), BUFFER_BYTES));
+        this.in = top.getInputStream();
+        this.frames = new FrameReader(in, settings.maxFrameBytes());
         this.out = top.getOutputStream();
     }
 
@@ -98,26 +96,22 @@ final class FramedConnection implements AutoCloseable {
         socket.setSoTimeout(timeoutMillis);
     }
 
-    /// The next frame; waits for it.
-    byte[] receive() throws IOException {
+    /// The next frame; waits for it. The next call overwrites it.
+    JuteReader receive() throws IOException {
         if (hasDeadline) {
             socket.setSoTimeout(waitMillis(timeoutMillis, deadlineNanos));
         }
-        int length = in.readInt();
-        if (length < 0 || length > maxFrameBytes) {
-            throw new IOException("an answer of " + length + " bytes; this client takes at most " + maxFrameBytes
-                    + " (jute.maxbuffer)");
-        }
-        byte[] frame = new byte[length];
-        isReceiving = true;
-        in.readFully(frame);
-        isReceiving = false;
-        return frame;
+        return frames.next();
+    }
+
+    /// Whether {@link #receive} would return at once. For the thread that reads.
+    boolean hasFrame() {
+        return frames.hasFrame();
     }
 
     /// Whether a part of a frame has arrived.
     boolean isReceiving() {
-        return isReceiving;
+        return frames.isReceiving();
     }
 
     /// Sends `frames`, and resets it.

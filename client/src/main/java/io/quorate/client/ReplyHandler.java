@@ -1,6 +1,8 @@
 package io.quorate.client;
 
 import io.quorate.model.OpCode;
+import io.quorate.model.Zxid;
+import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
@@ -31,8 +33,8 @@ final class ReplyHandler {
     }
 
     /// @throws MalformedException if the frame is invalid or out of order
-    void onFrame(byte[] frame) {
-        ClientCodec.ReplyFrame reply = ClientCodec.readReply(frame);
+    void onFrame(JuteReader frame) {
+        var reply = new ClientCodec.ReplyFrame(frame.readInt(), new Zxid(frame.readLong()), frame.readInt(), frame);
         if (reply.errorCode() == Failure.SESSION_CLOSED_REQUIRE_AUTH.code()) {
             listener.onLoginRequired();
         }

@@ -48,7 +48,8 @@ public record Sasl(Login login, @Nullable String principal, String service, bool
                 JuteWriter out = new JuteWriter();
                 RequestWriter.frame(xid, new Request.Sasl(token), out);
                 connection.send(out);
-                ClientCodec.ReplyFrame reply = ClientCodec.readReply(connection.receive());
+                ClientCodec.ReplyFrame reply =
+                        ClientCodec.readReply(connection.receive().readRest());
                 if (reply.errorCode() != 0) {
                     return false;
                 }

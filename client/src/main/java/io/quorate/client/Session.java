@@ -2,6 +2,7 @@ package io.quorate.client;
 
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.JuteReader;
 import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.MalformedException;
 import io.quorate.protocol.client.ClientCodec;
@@ -48,6 +49,7 @@ final class Session {
 
     final CallQueue calls = new CallQueue();
     final WatchTable watches = new WatchTable();
+    final CallTimeouts timeouts;
     final ServerSelector servers;
     final ClientSettings settings;
 
@@ -81,6 +83,8 @@ final class Session {
     private volatile long handshakeNanos;
     private volatile long disconnectedNanos;
     private volatile @Nullable RequestWriter requestWriter;
+    private volatile @Nullable Thread batching;
+    private boolean isFlushDue;
     private boolean readOnly;
     private boolean hasMoved;
     private byte[] password = new byte[16];
@@ -89,6 +93,7 @@ final class Session {
     /// @param dialer null for connections to the addresses of the servers
     Session(ClientSettings settings, ServerSelector servers, @Nullable Dialer dialer, Listener listener) {
         this.settings = settings;
+        this.timeouts = new CallTimeouts(settings.requestTimeoutMillis());
         this.dialer = dialer;
         this.listener = listener;
         this.servers = servers;
@@ -180,8 +185,22 @@ final class Session {
         return open != null && open.isReceiving();
     }
 
+    /// Has a call sent. Does not block.
+    void send(Call call) {
+        // Behind other calls, the writer's thread sends several at once.
+        boolean isPipelined = calls.awaitsReplies();
+        calls.add(call, /* wakesWriter= */ isPipelined);
+        if (!isPipelined) {
+            flush();
+        }
+    }
+
     /// Has the waiting calls sent. Does not block.
     void flush() {
+        if (Thread.currentThread().equals(batching)) {
+            isFlushDue = true;
+            return;
+        }
         RequestWriter writer = requestWriter;
         if (writer == null || !writer.tryWrite()) {
             calls.wakeWriter();
@@ -323,7 +342,8 @@ final class Session {
         out.endBuffer(begin);
         handshakeNanos = System.nanoTime();
         opened.send(out);
-        ConnectResponse response = ClientCodec.readConnectResponse(opened.receive());
+        ConnectResponse response =
+                ClientCodec.readConnectResponse(opened.receive().readRest());
         if (response.timeoutMillis() <= 0) {
             // Other servers do not know a local session, although its server may still forward its writes.
             isEndedByServer = hasMoved || with.equals(server);
@@ -383,9 +403,7 @@ final class Session {
                 search.start();
             }
             while (true) {
-                byte[] frame = opened.receive();
-                lastHeardNanos = System.nanoTime();
-                replies.onFrame(frame);
+                readBatch(opened);
             }
         } catch (IOException | MalformedException e) {
             why = opened.equals(abandoned) ? "did not answer in time" : Connector.reason(e);
@@ -403,6 +421,25 @@ final class Session {
         disconnected(with + " " + why);
         if (System.nanoTime() - begun < SHORT_NANOS) {
             pause();
+        }
+    }
+
+    /// Handles the frames that have arrived together. The requests that they cause go out in one write.
+    private void readBatch(FramedConnection opened) throws IOException {
+        JuteReader first = opened.receive();
+        lastHeardNanos = System.nanoTime();
+        batching = Thread.currentThread();
+        try {
+            replies.onFrame(first);
+            while (opened.hasFrame()) {
+                replies.onFrame(opened.receive());
+            }
+        } finally {
+            batching = null;
+        }
+        if (isFlushDue) {
+            isFlushDue = false;
+            flush();
         }
     }
 

@@ -2,11 +2,11 @@ package io.quorate.client;
 
 import io.quorate.recipe.Mirror;
 import io.quorate.recipe.SortedZnodes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Turns what a mirror publishes into the value of a {@link View}, and into the calls of its listeners.
@@ -41,8 +41,15 @@ final class ViewState<C, T> implements Mirror.Listener<C> {
             if (value instanceof Optional) {
                 return value.equals(other.value);
             }
-            return znodes.size() == other.znodes.size()
-                    && znodes.changesSince(other.znodes).stream().allMatch(SortedZnodes.Change::keepsValue);
+            if (znodes.size() != other.znodes.size()) {
+                return false;
+            }
+            for (SortedZnodes.Change<C> change : znodes.changesSince(other.znodes)) {
+                if (!change.keepsValue()) {
+                    return false;
+                }
+            }
+            return true;
         }
     }
 
@@ -80,11 +87,10 @@ final class ViewState<C, T> implements Mirror.Listener<C> {
     void addUpdateListener(Callbacks callbacks, Consumer<? super View.Update<T>> listener) {
         published.subscribe(callbacks, listener, (last, now) -> {
             Snapshot before = last == null ? new Snapshot(new SortedZnodes<>(), true) : last;
-            List<ZnodeChange> changes = now.znodes.changesSince(before.znodes).stream()
-                    .map(ZnodeChange::of)
-                    .collect(Collectors.toUnmodifiableList());
+            List<ZnodeChange> changes = new ArrayList<>();
+            now.znodes.changesSince(before.znodes).forEach(change -> changes.add(ZnodeChange.of(change)));
             if (last == null || last.stale != now.stale || !changes.isEmpty()) {
-                listener.accept(new View.Update<>(before.value, now.value, changes, now.stale));
+                listener.accept(new View.Update<>(before.value, now.value, List.copyOf(changes), now.stale));
             }
         });
     }

@@ -70,8 +70,10 @@ final class MirroredZnodes<T> {
     }
 
     private void set(String znode, SortedZnodes.@Nullable Entry<T> entry) {
-        if (!Objects.equals(entry, values.find(znode))) {
-            values = entry == null ? values.without(znode) : values.with(entry);
+        if (entry != null) {
+            values = values.with(entry);
+        } else if (values.find(znode) != null) {
+            values = values.without(znode);
         }
     }
 

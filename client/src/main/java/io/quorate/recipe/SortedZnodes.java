@@ -87,12 +87,19 @@ public final class SortedZnodes<T> {
         }
     }
 
+    /// Returns this object if it has that entry.
     public SortedZnodes<T> with(Entry<T> added) {
         int order = entry == null ? 0 : added.path().compareTo(entry.path());
         if (order == 0) {
-            return new SortedZnodes<>(left, added, right);
+            boolean isKnown = entry != null && entry.mzxid() == added.mzxid() && entry.equals(added);
+            return isKnown ? this : new SortedZnodes<>(left, added, right);
         }
-        return order < 0 ? balanced(left.with(added), entry(), right) : balanced(left, entry(), right.with(added));
+        SortedZnodes<T> before = order < 0 ? left : right;
+        SortedZnodes<T> after = before.with(added);
+        if (after.equals(before)) {
+            return this;
+        }
+        return order < 0 ? balanced(after, entry(), right) : balanced(left, entry(), after);
     }
 
     public SortedZnodes<T> without(String path) {
@@ -136,21 +143,35 @@ public final class SortedZnodes<T> {
     /// The znodes that were created, written or deleted, in the order of their paths.
     public List<Change<T>> changesSince(SortedZnodes<T> earlier) {
         List<Change<T>> changes = new ArrayList<>();
+        addChanges(earlier, changes);
+        return changes;
+    }
+
+    /// Two subtrees with the same path at their top can be compared side by side. New data leaves the shape as it is.
+    private void addChanges(SortedZnodes<T> earlier, List<Change<T>> changes) {
+        if (equals(earlier)) {
+            return;
+        }
+        if (entry != null && earlier.entry != null && entry.path().equals(earlier.entry.path())) {
+            left.addChanges(earlier.left, changes);
+            addIfWritten(earlier.entry, entry, changes);
+            right.addChanges(earlier.right, changes);
+            return;
+        }
+        int first = changes.size();
         earlier.forEachNotIn(this, before -> {
             if (find(before.path()) == null) {
                 changes.add(new Change<>(before.path(), before, null));
             }
         });
-        forEachNotIn(earlier, after -> {
-            Entry<T> before = earlier.find(after.path());
-            if (before == null
-                    || before.mzxid() != after.mzxid()
-                    || !before.value().equals(after.value())) {
-                changes.add(new Change<>(after.path(), before, after));
-            }
-        });
-        changes.sort(Comparator.comparing(Change::path));
-        return changes;
+        forEachNotIn(earlier, after -> addIfWritten(earlier.find(after.path()), after, changes));
+        changes.subList(first, changes.size()).sort(Comparator.comparing(Change::path));
+    }
+
+    private static <T> void addIfWritten(@Nullable Entry<T> before, Entry<T> after, List<Change<T>> changes) {
+        if (before == null || before.mzxid() != after.mzxid() || !before.value().equals(after.value())) {
+            changes.add(new Change<>(after.path(), before, after));
+        }
     }
 
     /// Skips the subtrees that both share.

@@ -27,17 +27,17 @@ public final class Transaction {
 
     /// Creates a znode, which must not exist.
     public Transaction create(String path, ZnodeValue value) {
-        return add(Kind.CREATE, path, value.bytes(), Client.ANY_VERSION);
+        return add(Kind.CREATE, path, value.sharedBytes(), Client.ANY_VERSION);
     }
 
     /// Replaces the data of a znode, or creates it.
     public Transaction set(String path, ZnodeValue value) {
-        return add(Kind.SET, path, value.bytes(), Client.ANY_VERSION);
+        return add(Kind.SET, path, value.sharedBytes(), Client.ANY_VERSION);
     }
 
     /// Replaces the data of a znode, which must have this {@linkplain ZnodeValue#version version}.
     public Transaction set(String path, ZnodeValue value, int version) {
-        return add(Kind.SET, path, value.bytes(), checked(version));
+        return add(Kind.SET, path, value.sharedBytes(), checked(version));
     }
 
     /// Deletes a znode, which must exist and have no children.

@@ -47,8 +47,7 @@ final class ZnodeCalls {
     }
 
     boolean create(String path, ZnodeValue value) throws InterruptedException {
-        String znode = outward(path);
-        return readData(znode).isEmpty() && write(znode, null, value);
+        return write(outward(path), null, value);
     }
 
     void commit(List<TransactionStep> changes) throws InterruptedException {
@@ -83,7 +82,7 @@ final class ZnodeCalls {
                 Stat stat = found.map(Response.Data::stat).orElse(null);
                 ZnodeValue next = turn.run(() -> function.apply(found.map(ZnodeCalls::value)));
                 if (write(znode, stat, Objects.requireNonNull(next, "the new value"))) {
-                    return new ZnodeValue(next.bytes(), stat == null ? 0 : stat.version() + 1);
+                    return new ZnodeValue(next.sharedBytes(), stat == null ? 0 : stat.version() + 1);
                 }
                 if (System.nanoTime() - warnNanos >= 0) {
                     warnNanos = System.nanoTime() + calls.requestTimeoutNanos();
@@ -122,7 +121,7 @@ final class ZnodeCalls {
 
     /// @return false if another write came first
     private boolean write(String znode, @Nullable Stat expected, ZnodeValue value) throws InterruptedException {
-        byte[] data = value.bytes();
+        byte[] data = value.sharedBytes();
         Outcome outcome = run(recipes -> recipes.write(holder, znode, expected, data), znode);
         checkKnown(outcome, znode);
         return outcome == Outcome.WRITTEN;

@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,16 @@ public final class ZnodeValue {
     /// Returns a copy.
     public byte[] bytes() {
         return bytes.clone();
+    }
+
+    /// Returns the bytes as a read-only buffer, without a copy.
+    public ByteBuffer asByteBuffer() {
+        return ByteBuffer.wrap(bytes).asReadOnlyBuffer();
+    }
+
+    /// The array itself, which must not be changed.
+    byte[] sharedBytes() {
+        return bytes;
     }
 
     /// How often the znode was written since its creation; -1 for a value that is not from the servers.

@@ -51,7 +51,8 @@ final class LostWrite {
         String znode = pathOf(operation);
         Stat stat = stat(znode);
         if (stat != null) {
-            return (operation instanceof Request.SetData ? stat.mzxid() : stat.czxid()) <= zxidBefore;
+            return (operation instanceof Request.SetData ? stat.mzxid() : stat.czxid()) <= zxidBefore
+                    || isCreatedByAnother(operation, stat);
         }
         // If the znode has existed since, the nearest ancestor that is left has lost a child since.
         String ancestor = znode;
@@ -59,6 +60,14 @@ final class LostWrite {
             ancestor = ZnodePath.parent(ancestor);
         }
         return hasLostNoChild(ancestor);
+    }
+
+    /// Whether the znode still has the data of its create, which is not this one, and has replaced no other znode.
+    private boolean isCreatedByAnother(Request operation, Stat stat) {
+        return operation instanceof Request.Create create
+                && stat.version() == 0
+                && !hasData(pathOf(create), create.data())
+                && hasLostNoChild(ZnodePath.parent(pathOf(create)));
     }
 
     private boolean hasLostNoChild(String znode) {

@@ -22,7 +22,7 @@ final class RecipeContext {
     final List<Acl> acl;
     final String chroot;
     final ReadWindow reads = new ReadWindow();
-    final RecentWrites recentWrites = new RecentWrites();
+    final RecentReplies recent = new RecentReplies();
 
     /// All that have not finished, in the order of their start.
     final Set<Recipe<?>> recipes = new LinkedHashSet<>();

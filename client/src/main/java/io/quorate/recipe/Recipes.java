@@ -39,7 +39,7 @@ public final class Recipes {
 
     /// Applies one change, and creates no znode that it does not name.
     public ZnodeTransaction guardedWrite(Contender holder, TransactionStep change) {
-        return started(new ZnodeTransaction(link, List.of(change), false), holder);
+        return started(new ZnodeTransaction(link, List.of(change), ZnodeTransaction.Mode.PLAIN), holder);
     }
 
     /// @param holderId unique for each acquisition
@@ -60,13 +60,18 @@ public final class Recipes {
     }
 
     /// @param expected as it was read; null to create the znode
-    public ZnodeWrite write(@Nullable Contender holder, String path, @Nullable Stat expected, byte[] data) {
-        return started(new ZnodeWrite(link, path, expected, data), holder);
+    public Recipe<ZnodeWrite.Outcome> write(
+            @Nullable Contender holder, String path, @Nullable Stat expected, byte[] data) {
+        if (expected != null) {
+            return started(new ZnodeWrite(link, path, expected, data), holder);
+        }
+        var create = new TransactionStep(TransactionStep.Kind.CREATE, path, data, Requests.ANY_VERSION);
+        return started(new ZnodeTransaction(link, List.of(create), ZnodeTransaction.Mode.CREATE_IF_ABSENT), holder);
     }
 
     /// @param changes at least one
     public ZnodeTransaction commit(@Nullable Contender holder, List<TransactionStep> changes) {
-        return started(new ZnodeTransaction(link, changes, true), holder);
+        return started(new ZnodeTransaction(link, changes, ZnodeTransaction.Mode.WITH_PARENTS), holder);
     }
 
     public TreeDeletion deleteTree(@Nullable Contender holder, String path) {
@@ -136,6 +141,7 @@ public final class Recipes {
         link.session = session;
         link.setConnected(true);
         link.silentHeartbeats = 0;
+        link.recent.clear();
         heartbeat.onConnected();
         link.tellAll(recipe -> {
             recipe.onConnected();

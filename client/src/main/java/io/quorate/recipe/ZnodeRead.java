@@ -16,6 +16,7 @@ public final class ZnodeRead extends Recipe<Optional<Response>> {
     @Override
     void advance() {
         readCurrent(lists ? Requests.getChildren(path) : Requests.getData(path), reply -> {
+            link.recent.onReply(reply, link.now());
             if (reply.isOk() || reply.is(ErrorCode.NO_NODE)) {
                 finishWith(Optional.ofNullable(reply.body()));
             } else {

@@ -5,26 +5,47 @@ import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Request;
 import io.quorate.recipe.ZnodeWrite.Outcome;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /// Applies changes in one txn, with the persistent parents that they need, at most once. The txn does not depend on
 /// data that was read, so writes of other clients cannot starve it. It fails with the error of the first change that
 /// the servers reject.
 ///
 /// After a lost reply it repeats the txn only if a znode shows that the txn was not applied: see {@link LostWrite}.
-/// For that proof, and to find missing parents, it first looks at the znodes, unless it has just written them.
+///
+/// As a rule it sends only the txn, and assumes that the parents and the znodes of each `SET` exist. It reads all
+/// znodes only if some are missing, or the reply is lost. See {@link #look} for the one read that may precede the txn.
 public final class ZnodeTransaction extends Recipe<Outcome> {
+    enum Mode {
+        /// Creates no znode that a `CREATE` does not name.
+        PLAIN,
+        /// Creates missing parents, and the missing znode of a `SET`.
+        WITH_PARENTS,
+        /// One `CREATE` with its parents, which ends with `CONFLICT` if the znode exists.
+        CREATE_IF_ABSENT
+    }
+
     /// What an operation takes in a request besides its path and data, with a short ACL.
     private static final int OPERATION_BYTES = 50;
 
     private final List<TransactionStep> changes;
+    private final Mode mode;
     private final boolean createsMissing;
+
+    /// The first step that changes a znode. One untouched znode is proof enough, so only this step is prepared for it.
+    private final TransactionStep witness;
+
+    /// The parent of the witness if that is a `CREATE`: only the parent shows that a missing znode has never existed.
+    private final @Nullable String witnessParent;
 
     /// The znodes that the last survey has not found. All others are assumed to exist.
     private final Set<String> missing = new HashSet<>();
@@ -32,9 +53,15 @@ public final class ZnodeTransaction extends Recipe<Outcome> {
     private final List<Request> operations = new ArrayList<>();
 
     /// The indexes of the operations that were chosen by `missing`.
-    private final Set<Integer> guessed = new HashSet<>();
+    private final BitSet guessed = new BitSet();
 
-    private Map<String, Reply> lastSurvey = Map.of();
+    /// Whether the operations create a znode that no `CREATE` names.
+    private boolean addsMissing;
+
+    /// Replies to reads that precede the next or the last attempt.
+    private Map<String, Reply> readBefore = Map.of();
+
+    private boolean needsLook;
     private boolean needsSurvey;
     private boolean isInDoubt;
 
@@ -42,13 +69,22 @@ public final class ZnodeTransaction extends Recipe<Outcome> {
     private long zxidBefore;
     private long sessionsGivenUp;
 
-    /// @param createsMissing whether to create missing parents, and the missing znode of a `SET`
-    ZnodeTransaction(RecipeContext link, List<TransactionStep> changes, boolean createsMissing) {
+    ZnodeTransaction(RecipeContext link, List<TransactionStep> changes, Mode mode) {
         super(link, changes.get(0).path());
         this.changes = List.copyOf(changes);
-        this.createsMissing = createsMissing;
-        needsSurvey = createsMissing
-                && !changes.stream().allMatch(change -> link.recentWrites.has(change.path(), link.now()));
+        this.mode = mode;
+        createsMissing = mode != Mode.PLAIN;
+        int first = 0;
+        while (first < changes.size() - 1 && changes.get(first).kind() == TransactionStep.Kind.CHECK) {
+            first++;
+        }
+        witness = changes.get(first);
+        witnessParent = witness.kind() == TransactionStep.Kind.CREATE ? ZnodePath.parent(witness.path()) : null;
+        if (createsMissing) {
+            long now = link.now();
+            needsSurvey = link.recent.expectsMissing() && changes.stream().anyMatch(TransactionStep::mayCreate);
+            needsLook = link.recent.isIdle(now) || (witnessParent != null && link.recent.isDue(witnessParent, now));
+        }
     }
 
     @Override
@@ -61,13 +97,33 @@ public final class ZnodeTransaction extends Recipe<Outcome> {
             });
         } else if (needsSurvey) {
             survey();
+        } else if (needsLook) {
+            look();
         } else {
             write();
         }
     }
 
+    /// After a pause, one read finds a dead connection before the txn is in doubt. Its zxid also tells the earlier
+    /// writes of other clients from this txn.
+    private void look() {
+        send(Requests.exists(witnessParent == null ? witness.path() : witnessParent), reply -> {
+            link.recent.onReply(reply, link.now());
+            if (!reply.isTemporary()) {
+                needsLook = false;
+                needsSurvey = reply.is(ErrorCode.NO_NODE) && witness.mayCreate();
+                if (witnessParent != null) {
+                    link.recent.onParent(witnessParent, reply, link.now());
+                }
+            }
+        });
+    }
+
     private void write() {
         plan();
+        if (witnessParent != null && readBefore.isEmpty()) {
+            readBefore = link.recent.parent(witnessParent);
+        }
         zxidBefore = link.environment.lastZxid();
         sessionsGivenUp = link.sessionsGivenUp;
         // Servers take a check only in a multi.
@@ -78,6 +134,7 @@ public final class ZnodeTransaction extends Recipe<Outcome> {
     private void plan() {
         operations.clear();
         guessed.clear();
+        addsMissing = false;
         Set<String> absent = new HashSet<>(missing);
         for (TransactionStep change : changes) {
             String znode = change.path();
@@ -95,34 +152,46 @@ public final class ZnodeTransaction extends Recipe<Outcome> {
     }
 
     private void createWithParents(String znode, byte[] data, Set<String> absent, boolean isGuessed) {
-        if (!znode.equals(ZnodePath.ROOT) && absent.contains(ZnodePath.parent(znode))) {
+        if (!absent.isEmpty() && !znode.equals(ZnodePath.ROOT) && absent.contains(ZnodePath.parent(znode))) {
             createWithParents(ZnodePath.parent(znode), new byte[0], absent, true);
         }
         add(Requests.create(znode, data, link.acl, Requests.PERSISTENT), isGuessed);
+        addsMissing |= isGuessed;
         absent.remove(znode);
     }
 
     private void add(Request operation, boolean isGuessed) {
-        if (isGuessed) {
-            guessed.add(operations.size());
-        }
+        guessed.set(operations.size(), isGuessed);
         operations.add(operation);
     }
 
     private void onWritten(Reply reply) {
         int index = Math.max(0, reply.failedOperation());
         Request failed = operations.get(index);
+        link.recent.onReply(reply, link.now());
         if (reply.isOk()) {
-            changes.forEach(change -> link.recentWrites.add(change.path(), link.now()));
+            link.recent.onWritten(addsMissing);
             finishWith(Outcome.WRITTEN);
         } else if (reply.isTemporary()) {
             isInDoubt = true;
         } else if (createsMissing
-                && ((reply.is(ErrorCode.NO_NODE) && (guessed.contains(index) || failed instanceof Request.Create))
-                        || (reply.is(ErrorCode.NODE_EXISTS) && guessed.contains(index)))) {
+                && ((reply.is(ErrorCode.NO_NODE) && (guessed.get(index) || failed instanceof Request.Create))
+                        || (reply.is(ErrorCode.NODE_EXISTS) && guessed.get(index)))) {
             needsSurvey = true;
-        } else {
+        } else if (mode != Mode.CREATE_IF_ABSENT) {
             failUnlessTemporary(reply, String.valueOf(failed.path()));
+        } else if (reply.is(ErrorCode.NODE_EXISTS)) {
+            link.recent.onWritten(false);
+            finishWith(Outcome.CONFLICT);
+        } else {
+            // Servers check the parent's ACL before they look for the znode.
+            readCurrent(Requests.exists(path), found -> {
+                if (found.isOk()) {
+                    finishWith(Outcome.CONFLICT);
+                } else if (!found.isTemporary()) {
+                    failUnlessTemporary(reply, String.valueOf(failed.path()));
+                }
+            });
         }
     }
 
@@ -153,7 +222,7 @@ public final class ZnodeTransaction extends Recipe<Outcome> {
 
     private void onSurvey(Map<String, Reply> found) {
         if (isInDoubt) {
-            LostWrite lost = new LostWrite(operations, zxidBefore, lastSurvey, found);
+            LostWrite lost = new LostWrite(operations, zxidBefore, readBefore, found);
             long bytes = changes.stream()
                     .mapToLong(change -> change.data().length + change.path().length() + OPERATION_BYTES)
                     .sum();
@@ -168,7 +237,11 @@ public final class ZnodeTransaction extends Recipe<Outcome> {
         }
         isInDoubt = false;
         needsSurvey = false;
-        lastSurvey = found;
+        needsLook = false;
+        readBefore = found;
+        if (witnessParent != null) {
+            link.recent.onParent(witnessParent, Objects.requireNonNull(found.get(witnessParent)), link.now());
+        }
         missing.clear();
         found.forEach((znode, reply) -> {
             if (createsMissing && reply.is(ErrorCode.NO_NODE)) {

@@ -10,6 +10,7 @@ import io.quorate.client.Guard;
 import io.quorate.client.RequestException;
 import io.quorate.client.ZnodeValue;
 import io.quorate.client.Znodes;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -43,6 +44,9 @@ final class ZnodesTest extends OnBothServers {
 
         assertThat(znodes.read("/a/c/d")).contains(FIRST);
         assertThat(znodes.read("/a/b").map(ZnodeValue::version)).contains(1);
+        assertThat(znodes.read("/a/b").orElseThrow().asByteBuffer())
+                .isEqualTo(ByteBuffer.allocate(1_000_000))
+                .matches(ByteBuffer::isReadOnly);
         assertThat(znodes.list("/a")).containsExactly("b", "c");
         assertThatExceptionOfType(RequestException.class)
                 .isThrownBy(() -> znodes.set("/a", ZnodeValue.of(new byte[2_000_000])))
@@ -159,6 +163,8 @@ final class ZnodesTest extends OnBothServers {
         assertThat(znodes.deleteTree(path + "/open")).isTrue();
         assertRejected(Failure.NO_AUTH, () -> znodes.deleteTree(path));
         assertRejected(Failure.NO_AUTH, () -> znodes.set(path + "/closed/new", FIRST));
+        assertRejected(Failure.NO_AUTH, () -> znodes.create(path + "/closed/new", FIRST));
+        assertThat(znodes.create(path + "/closed/kept", FIRST)).isFalse();
 
         assertThat(children(path)).containsExactly("closed");
         assertThat(znodes.read(path + "/closed/kept/leaf")).contains(FIRST);

@@ -1,6 +1,7 @@
 package io.quorate.recipe;
 
 import io.quorate.model.ErrorCode;
+import io.quorate.model.OpCode;
 import io.quorate.model.ZnodePath;
 import io.quorate.protocol.client.Request;
 import io.quorate.recipe.ZnodeWrite.Outcome;
@@ -155,7 +156,8 @@ public final class ZnodeTransaction extends Recipe<Outcome> {
         if (!absent.isEmpty() && !znode.equals(ZnodePath.ROOT) && absent.contains(ZnodePath.parent(znode))) {
             createWithParents(ZnodePath.parent(znode), new byte[0], absent, true);
         }
-        add(Requests.create(znode, data, link.acl, Requests.PERSISTENT), isGuessed);
+        // The reply to this kind of create has no stat, which no caller needs.
+        add(new Request.Create(OpCode.CREATE, znode, data, link.acl, Requests.PERSISTENT, 0), isGuessed);
         addsMissing |= isGuessed;
         absent.remove(znode);
     }

@@ -1,6 +1,6 @@
 package io.quorate.recipe;
 
-import static io.quorate.model.OpCode.CREATE2;
+import static io.quorate.model.OpCode.CREATE;
 import static io.quorate.model.OpCode.EXISTS;
 import static io.quorate.model.OpCode.MULTI;
 import static io.quorate.model.OpCode.SET_DATA;
@@ -90,24 +90,24 @@ final class ZnodeTransactionTest {
     @Test
     void aCreateIsOneRequestUnlessItFollowsAPause() {
         create("/a/first");
-        assertThat(succeed()).containsExactly(EXISTS, CREATE2);
+        assertThat(succeed()).containsExactly(EXISTS, CREATE);
 
         Recipe<Outcome> created = create("/a/second");
-        assertThat(succeed()).containsExactly(CREATE2);
+        assertThat(succeed()).containsExactly(CREATE);
         assertThat(created.result()).isCompletedWithValue(Outcome.WRITTEN);
 
         Recipe<Outcome> rejected = create("/a/second");
         answer(NODE_EXISTS);
-        assertThat(succeed()).containsExactly(CREATE2);
+        assertThat(succeed()).containsExactly(CREATE);
         assertThat(rejected.result()).isCompletedWithValue(Outcome.CONFLICT);
 
         pass(101);
         create("/a/third");
-        assertThat(succeed()).containsExactly(EXISTS, CREATE2);
+        assertThat(succeed()).containsExactly(EXISTS, CREATE);
 
         connect();
         create("/a/fourth");
-        assertThat(succeed()).containsExactly(EXISTS, CREATE2);
+        assertThat(succeed()).containsExactly(EXISTS, CREATE);
     }
 
     @ParameterizedTest
@@ -149,12 +149,12 @@ final class ZnodeTransactionTest {
         for (int i = 0; i < 2; i++) {
             commit(Kind.SET, "/new" + i, 1);
             answer(NO_NODE, NO_NODE);
-            assertThat(succeed()).containsExactly(SET_DATA, EXISTS, EXISTS, CREATE2);
+            assertThat(succeed()).containsExactly(SET_DATA, EXISTS, EXISTS, CREATE);
         }
 
         commit(Kind.SET, "/newer", 1);
         answer(NO_NODE);
-        assertThat(succeed()).containsExactly(EXISTS, EXISTS, CREATE2);
+        assertThat(succeed()).containsExactly(EXISTS, EXISTS, CREATE);
 
         commit(Kind.SET, "/old", 1);
         succeed();

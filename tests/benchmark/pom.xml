@@ -79,24 +79,26 @@
       <scope>test</scope>
     </dependency>
 
-    <!-- Only for the copies below. ZooKeeper uses Netty for TLS, and Netty needs the transports for epoll. -->
+    <!-- ZooKeeper uses Netty for TLS, and Netty needs the transports for epoll. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-classes-epoll</artifactId>
-      <scope>test</scope>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-native-epoll</artifactId>
       <classifier>linux-x86_64</classifier>
-      <scope>test</scope>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-native-epoll</artifactId>
       <classifier>linux-aarch_64</classifier>
-      <scope>test</scope>
+      <scope>runtime</scope>
     </dependency>
+
+    <!-- Only for the copies below. -->
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper-prometheus-metrics</artifactId>

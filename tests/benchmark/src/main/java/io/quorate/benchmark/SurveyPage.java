@@ -60,7 +60,8 @@ record SurveyPage(RunConditions conditions, List<Finding> findings) {
 
     private static void addCosts(Table<Measured> table, String suffix, Function<Measured, Costs> costs) {
         table.number("Quorate" + suffix, costs.andThen(at -> micros(at.quorate().nanos())));
-        table.number("ZooKeeper" + suffix, costs.andThen(at -> micros(at.zooKeeper().nanos())));
+        table.number(
+                "ZooKeeper" + suffix, costs.andThen(at -> micros(at.zooKeeper().nanos())));
         table.number("ratio" + suffix, costs.andThen(at -> "%.2f".formatted(at.ratio())));
     }
 

@@ -75,9 +75,7 @@ public record ThreadTimes(long replicaNanos, long clientLoopsNanos, long otherNa
         if (thread.startsWith("sockets-")) {
             return new ThreadTimes(replicaNanos, clientLoopsNanos + nanos, otherNanos);
         }
-        return thread.contains(COMPILER)
-                ? this
-                : new ThreadTimes(replicaNanos, clientLoopsNanos, otherNanos + nanos);
+        return thread.contains(COMPILER) ? this : new ThreadTimes(replicaNanos, clientLoopsNanos, otherNanos + nanos);
     }
 
     /// A thread that has ended since `before` cannot make a time negative.

@@ -1,5 +1,6 @@
 package io.quorate.benchmark.recipes;
 
+import io.quorate.benchmark.load.TlsKeys;
 import io.quorate.benchmark.recipes.RecipeClient.Instance;
 import java.io.IOException;
 import java.util.List;
@@ -21,10 +22,13 @@ import org.apache.curator.x.discovery.ServiceType;
 import org.apache.curator.x.discovery.details.InstanceSerializer;
 import org.apache.curator.x.discovery.details.JsonInstanceSerializer;
 import org.apache.curator.x.discovery.details.ServiceCacheListener;
+import org.apache.zookeeper.ClientCnxnSocketNetty;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.jspecify.annotations.Nullable;
 
 /// A session of Curator. It gets every saving that an application could make: it does not track the ensemble's
 /// configuration, does not look up its own address, and shares one serializer, which is costly to create.
-final class CuratorClient implements RecipeClient {
+public final class CuratorClient implements RecipeClient {
     private static final InstanceSerializer<Void> JSON = new JsonInstanceSerializer<>(Void.class);
 
     private final CuratorFramework curator;
@@ -40,12 +44,18 @@ final class CuratorClient implements RecipeClient {
     }
 
     static CuratorClient connect(String server) throws Exception {
+        return connect(server, null);
+    }
+
+    /// @param keys null without TLS
+    public static CuratorClient connect(String server, @Nullable TlsKeys keys) throws Exception {
         int timeoutMillis = Math.toIntExact(SESSION_TIMEOUT.toMillis());
         CuratorFramework curator = CuratorFrameworkFactory.builder()
                 .connectString(server)
                 .sessionTimeoutMs(timeoutMillis)
                 .retryPolicy(new ExponentialBackoffRetry(1000, 3))
                 .ensembleTracker(false)
+                .zkClientConfig(config(keys))
                 .build();
         // blockUntilConnected returns before the listeners are called, and then the discovery may register twice.
         var connected = new CountDownLatch(1);
@@ -58,6 +68,24 @@ final class CuratorClient implements RecipeClient {
         var client = new CuratorClient(curator);
         client.discovery.start();
         return client;
+    }
+
+    private static ZKClientConfig config(@Nullable TlsKeys keys) {
+        var config = new ZKClientConfig();
+        if (keys != null) {
+            config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
+            config.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, ClientCnxnSocketNetty.class.getName());
+            config.setProperty("zookeeper.ssl.hostnameVerification", "false");
+            for (String store : List.of("zookeeper.ssl.keyStore", "zookeeper.ssl.trustStore")) {
+                config.setProperty(store + ".location", keys.file().toString());
+                config.setProperty(store + ".password", TlsKeys.PASSWORD);
+            }
+        }
+        return config;
+    }
+
+    public CuratorFramework curator() {
+        return curator;
     }
 
     private static final class NumberedMutex extends InterProcessMutex implements Mutex {
@@ -85,8 +113,8 @@ final class CuratorClient implements RecipeClient {
     }
 
     @Override
-    public void register(Instance instance) throws Exception {
-        discovery.registerService(new ServiceInstance<>(
+    public AutoCloseable register(Instance instance) throws Exception {
+        var registered = new ServiceInstance<Void>(
                 SERVICE,
                 instance.id(),
                 instance.address(),
@@ -96,7 +124,9 @@ final class CuratorClient implements RecipeClient {
                 System.currentTimeMillis(),
                 ServiceType.DYNAMIC,
                 null,
-                true));
+                true);
+        discovery.registerService(registered);
+        return () -> discovery.unregisterService(registered);
     }
 
     @Override

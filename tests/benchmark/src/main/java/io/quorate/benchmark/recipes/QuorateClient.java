@@ -1,18 +1,23 @@
 package io.quorate.benchmark.recipes;
 
+import io.quorate.benchmark.load.TlsKeys;
 import io.quorate.benchmark.recipes.RecipeClient.Instance;
+import io.quorate.client.ClientSettings;
+import io.quorate.client.ConnectString;
 import io.quorate.client.Coordinator;
 import io.quorate.client.Lease;
 import io.quorate.client.Lock;
 import io.quorate.client.Registration;
 import io.quorate.client.ServiceInstance;
+import io.quorate.client.Tls;
 import io.quorate.client.View;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// A session of our own recipes.
-final class QuorateClient implements RecipeClient {
+public final class QuorateClient implements RecipeClient {
     private final Coordinator coordinator;
     private final List<Registration> registrations = new CopyOnWriteArrayList<>();
 
@@ -21,10 +26,23 @@ final class QuorateClient implements RecipeClient {
     }
 
     static QuorateClient connect(String server) throws InterruptedException {
-        return new QuorateClient(Coordinator.builder(server)
-                .sessionTimeout(SESSION_TIMEOUT)
-                .connectTimeout(SESSION_TIMEOUT)
-                .connect());
+        return connect(server, null);
+    }
+
+    /// @param keys null without TLS
+    public static QuorateClient connect(String server, @Nullable TlsKeys keys) throws InterruptedException {
+        ClientSettings settings = ClientSettings.of(ConnectString.parse(server));
+        return new QuorateClient(
+                Coordinator.builder(keys == null ? settings : settings.withTls(new Tls(keys.newContext(), false)))
+                        .sessionTimeout(SESSION_TIMEOUT)
+                        .connectTimeout(SESSION_TIMEOUT)
+// Curator has no logger either.
+.logging(false)
+                        .connect());
+    }
+
+    public Coordinator coordinator() {
+        return coordinator;
     }
 
     @Override
@@ -38,10 +56,15 @@ final class QuorateClient implements RecipeClient {
     }
 
     @Override
-    public void register(Instance instance) throws InterruptedException {
-        registrations.add(coordinator
+    public AutoCloseable register(Instance instance) throws InterruptedException {
+        Registration registration = coordinator
                 .registry(REGISTRY)
-                .register(SERVICE, ServiceInstance.of(instance.id(), instance.address(), instance.port())));
+                .register(SERVICE, ServiceInstance.of(instance.id(), instance.address(), instance.port()));
+        registrations.add(registration);
+        return () -> {
+            registrations.remove(registration);
+            registration.close();
+        };
     }
 
     @Override

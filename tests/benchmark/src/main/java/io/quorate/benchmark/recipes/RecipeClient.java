@@ -7,7 +7,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /// One session of a client library.
-interface RecipeClient extends AutoCloseable {
+public interface RecipeClient extends AutoCloseable {
     Duration SESSION_TIMEOUT = Duration.ofSeconds(30);
 
     /// The path of the lock.
@@ -47,8 +47,8 @@ interface RecipeClient extends AutoCloseable {
     /// Each thread takes its own object: Curator wakes all threads that share one.
     Mutex lock(String path);
 
-    /// Registers an instance until this client is closed.
-    void register(Instance instance) throws Exception;
+    /// Registers an instance until the result or this client is closed.
+    AutoCloseable register(Instance instance) throws Exception;
 
     /// Watches the service until this client is closed.
     ///

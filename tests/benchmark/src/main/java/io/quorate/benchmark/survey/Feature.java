@@ -57,6 +57,11 @@ public final class Feature {
         return new Feature("tls-" + name, size, measure, Setup.TLS, preparation);
     }
 
+    /// A command starts a new JVM each time.
+    boolean warmsUp() {
+        return measure != Measure.WALL_CLOCK;
+    }
+
     public String name() {
         return name;
     }

@@ -10,6 +10,7 @@ import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,6 +25,7 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The znodes and sessions of one feature at one size, on one server. Closing it removes them.
 final class Fixture implements AutoCloseable {
@@ -83,6 +85,13 @@ final class Fixture implements AutoCloseable {
         unmeasuredNanos += clock.nanos() - before;
     }
 
+    /// For a client's CPU time: leaves out the work of this thread, and keeps that of the library's threads.
+    void unmeasuredInThisThread(Action action) throws Exception {
+        long before = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+        action.run();
+        unmeasuredNanos += ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - before;
+    }
+
     static void check(boolean correct, Object result) throws LoadFailure {
         if (!correct) {
             String text = result.toString();
@@ -101,7 +110,8 @@ final class Fixture implements AutoCloseable {
         return new Session(target.clients(), inFlight);
     }
 
-    /// Sessions that are not measured. They do without TLS, because its handshakes would take most of the survey's time.
+    /// Sessions that are not measured. They do without TLS, because its handshakes would take most of the survey's
+    /// time.
     List<Session> others(int count) throws IOException {
         return open(target.plain(), count);
     }
@@ -121,10 +131,12 @@ final class Fixture implements AutoCloseable {
     static void concurrently(int count, NumberedAction action) throws IOException {
         var threads = Executors.newFixedThreadPool(THREADS, Thread.ofVirtual().factory());
         try (threads) {
-            for (Future<?> done : times(count, i -> threads.submit(() -> {
-                action.run(i);
-                return i;
-            }))) {
+            for (Future<?> done : times(
+                    count,
+                    i -> threads.submit(() -> {
+                        action.run(i);
+                        return i;
+                    }))) {
                 done.get();
             }
         } catch (ExecutionException e) {
@@ -172,6 +184,12 @@ final class Fixture implements AutoCloseable {
                 .map(creates -> new Request.Multi(OpCode.MULTI, creates))
                 .toList());
         return paths;
+    }
+
+    /// Creates a znode with {@link #size} children. Fails if it exists, which checks an earlier delete.
+    Request createTree(String path) {
+        Stream<String> paths = Stream.concat(Stream.of(path), Znodes.below(path, size).stream());
+        return new Request.Multi(OpCode.MULTI, paths.map(Znodes::create).toList());
     }
 
     static <T> List<T> times(int count, IntFunction<T> element) {

@@ -69,7 +69,10 @@ final class MonitoringFeatures {
                 word("srst", has("Server stats reset")),
                 word("srvr", has("Mode: standalone")),
                 word("stat", lists("queued=")),
-                word("stmk", "stmk\0\0\0\0\0\0" + (char) (TRACE_MASK >> 8) + (char) (TRACE_MASK & 0xff), has("^" + TRACE_MASK)),
+                word(
+                        "stmk",
+                        "stmk\0\0\0\0\0\0" + (char) (TRACE_MASK >> 8) + (char) (TRACE_MASK & 0xff),
+                        has("^" + TRACE_MASK)),
                 word("telnet-close", TELNET_CLOSE, has("\\A\\z")),
                 word("wchc", lists("/child-")),
                 word("wchp", lists("/child-")),
@@ -140,7 +143,8 @@ final class MonitoringFeatures {
         Fixture.concurrently(f.size, i -> {
             String path = f.root + "/owned-" + i;
             // A watch on the ephemeral znode would fire when the session closes.
-            sessions.get(i).call(List.of(Fixture.create(path, 0, CreateMode.EPHEMERAL), WatchFeatures.watch(watched.get(i))));
+            sessions.get(i)
+                    .call(List.of(Fixture.create(path, 0, CreateMode.EPHEMERAL), WatchFeatures.watch(watched.get(i))));
         });
     }
 
@@ -188,7 +192,8 @@ final class MonitoringFeatures {
         Expected all = has("\"connections_shed\" ?: ?" + sessions.size() + "\\b");
         return once(() -> {
             all.checkIn(http.post("shed_connections", "{\"percentage\": 100}"), f);
-            f.unmeasured(() -> Fixture.concurrently(sessions.size(), i -> sessions.get(i).reconnect()));
+            f.unmeasured(() ->
+                    Fixture.concurrently(sessions.size(), i -> sessions.get(i).reconnect()));
         });
     }
 
@@ -197,7 +202,7 @@ final class MonitoringFeatures {
         private final HttpClient client;
         private final String server;
 
-        Http(Fixture f, String portKey) throws IOException {
+        Http(Fixture f, String portKey) {
             server = "http://127.0.0.1:" + f.target.port(portKey);
             client = f.own(HttpClient.newBuilder()
                     .version(HttpClient.Version.HTTP_1_1)
@@ -211,7 +216,8 @@ final class MonitoringFeatures {
         }
 
         private HttpRequest.Builder asOperator(String command) {
-            return request("/commands/" + command).header("Authorization", "digest " + Setup.USER + ":" + Setup.PASSWORD);
+            return request("/commands/" + command)
+                    .header("Authorization", "digest " + Setup.USER + ":" + Setup.PASSWORD);
         }
 
         String snapshot() throws IOException, InterruptedException {
@@ -228,7 +234,10 @@ final class MonitoringFeatures {
                     ? new GZIPInputStream(new ByteArrayInputStream(response.body())).readAllBytes()
                     : response.body();
             String body = new String(bytes, ISO_8859_1);
-            check(response.statusCode() == 200 && (!body.startsWith("{") || NO_ERROR.matcher(body).find()), response.statusCode() + " " + body);
+            check(
+                    response.statusCode() == 200
+                            && (!body.startsWith("{") || NO_ERROR.matcher(body).find()),
+                    response.statusCode() + " " + body);
             return body;
         }
     }

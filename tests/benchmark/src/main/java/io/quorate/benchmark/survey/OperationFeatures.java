@@ -85,18 +85,29 @@ final class OperationFeatures {
                 op(OpCode.GET_DATA, "", BYTES, f -> get(f, f.inFlight)),
                 op(OpCode.GET_DATA, "-alone", BYTES, f -> get(f, 1)),
                 op(OpCode.GET_DATA, "-large", MANY_BYTES, f -> get(f, f.inFlight)),
-                op(OpCode.GET_DATA, "-distinct", SIBLINGS, f -> f.send(
-                        each(f.children(f.size), path -> read(OpCode.GET_DATA, path)),
-                        Response.Data.class,
-                        reply -> reply.stat().dataLength() == SMALL)),
+                op(
+                        OpCode.GET_DATA,
+                        "-distinct",
+                        SIBLINGS,
+                        f -> f.send(
+                                each(f.children(f.size), path -> read(OpCode.GET_DATA, path)),
+                                Response.Data.class,
+                                reply -> reply.stat().dataLength() == SMALL)),
                 op(OpCode.GET_DATA, "-protected", ENTRIES, f -> {
                     String path = protect(f);
-                    return f.repeat(read(OpCode.GET_DATA, path), Response.Data.class, r -> r.stat().aversion() == 1);
+                    return f.repeat(
+                            read(OpCode.GET_DATA, path),
+                            Response.Data.class,
+                            r -> r.stat().aversion() == 1);
                 }),
-                op(OpCode.EXISTS, "", SIBLINGS, f -> f.repeat(
-                        read(OpCode.EXISTS, f.children(f.size).getLast()),
-                        Response.StatOnly.class,
-                        reply -> reply.stat().dataLength() == SMALL)),
+                op(
+                        OpCode.EXISTS,
+                        "",
+                        SIBLINGS,
+                        f -> f.repeat(
+                                read(OpCode.EXISTS, f.children(f.size).getLast()),
+                                Response.StatOnly.class,
+                                reply -> reply.stat().dataLength() == SMALL)),
                 op(OpCode.EXISTS, "-missing", SIBLINGS, f -> {
                     Request request = read(OpCode.EXISTS, f.children(f.size).getLast() + "-missing");
                     List<Request> batch = Collections.nCopies(f.inFlight, request);
@@ -118,7 +129,8 @@ final class OperationFeatures {
                 op(OpCode.GET_CHILDREN2, "", CHILDREN, f -> {
                     f.children(f.size);
                     Request request = read(OpCode.GET_CHILDREN2, f.root);
-                    return f.repeat(request, Response.NamesAndStat.class, r -> r.names().size() == f.size);
+                    return f.repeat(
+                            request, Response.NamesAndStat.class, r -> r.names().size() == f.size);
                 }),
                 op(OpCode.GET_ALL_CHILDREN_NUMBER, "", CHILDREN, f -> {
                     f.children(f.size);
@@ -128,12 +140,17 @@ final class OperationFeatures {
                 op(OpCode.GET_EPHEMERALS, "", EPHEMERALS, f -> {
                     f.children(f.session, f.size, CreateMode.EPHEMERAL);
                     var request = new Request.PathOnly(OpCode.GET_EPHEMERALS, f.root);
-                    return f.repeat(request, Response.Names.class, r -> r.names().size() == f.size);
+                    return f.repeat(
+                            request, Response.Names.class, r -> r.names().size() == f.size);
                 }),
-                op(OpCode.GET_ACL, "", ENTRIES, f -> f.repeat(
-                        new Request.PathOnly(OpCode.GET_ACL, protect(f)),
-                        Response.AclAndStat.class,
-                        reply -> reply.acl().size() == f.size)),
+                op(
+                        OpCode.GET_ACL,
+                        "",
+                        ENTRIES,
+                        f -> f.repeat(
+                                new Request.PathOnly(OpCode.GET_ACL, protect(f)),
+                                Response.AclAndStat.class,
+                                reply -> reply.acl().size() == f.size)),
                 op(OpCode.SYNC, "", SESSIONS, OperationFeatures::sync));
     }
 
@@ -150,7 +167,10 @@ final class OperationFeatures {
                 op(OpCode.SET_ACL, "", ENTRIES, f -> {
                     String path = protect(f);
                     List<Request> batch = times(BATCH, i -> new Request.SetAcl(path, List.copyOf(acl(f, i)), -1));
-                    return f.send(batch, Response.StatOnly.class, reply -> reply.stat().aversion() > 1);
+                    return f.send(
+                            batch,
+                            Response.StatOnly.class,
+                            reply -> reply.stat().aversion() > 1);
                 }),
                 create(OpCode.CREATE, "", CreateMode.PERSISTENT),
                 create(OpCode.CREATE, "-ephemeral", CreateMode.EPHEMERAL),
@@ -158,16 +178,34 @@ final class OperationFeatures {
                 create(OpCode.CREATE2, "", CreateMode.PERSISTENT),
                 create(OpCode.CREATE_CONTAINER, "", CreateMode.CONTAINER),
                 create(OpCode.CREATE_TTL, "", CreateMode.PERSISTENT_WITH_TTL),
-                op(OpCode.CREATE, "-large", MANY_BYTES, f -> creating(
-                        f, times(4, i -> Fixture.create(f.root + "/new-" + i, f.size, CreateMode.PERSISTENT)))),
-                op(OpCode.CREATE, "-acl", ENTRIES, f -> creating(f, times(BATCH, i -> new Request.Create(
-                        OpCode.CREATE, f.root + "/new-" + i, data(SMALL), List.copyOf(acl(f, i)), 0, 0)))),
+                op(
+                        OpCode.CREATE,
+                        "-large",
+                        MANY_BYTES,
+                        f -> creating(
+                                f, times(4, i -> Fixture.create(f.root + "/new-" + i, f.size, CreateMode.PERSISTENT)))),
+                op(
+                        OpCode.CREATE,
+                        "-acl",
+                        ENTRIES,
+                        f -> creating(
+                                f,
+                                times(
+                                        BATCH,
+                                        i -> new Request.Create(
+                                                OpCode.CREATE,
+                                                f.root + "/new-" + i,
+                                                data(SMALL),
+                                                List.copyOf(acl(f, i)),
+                                                0,
+                                                0)))),
                 op(OpCode.DELETE, "", SIBLINGS, f -> {
                     f.children(f.size);
                     List<String> paths = Znodes.below(f.root, BATCH);
                     List<Request> deletes = each(paths, path -> new Request.Delete(path, -1));
                     return () -> {
-                        f.unmeasured(() -> f.session.call(new Request.Multi(OpCode.MULTI, each(paths, Znodes::create))));
+                        f.unmeasured(
+                                () -> f.session.call(new Request.Multi(OpCode.MULTI, each(paths, Znodes::create))));
                         return f.session.call(deletes).size();
                     };
                 }));
@@ -177,17 +215,31 @@ final class OperationFeatures {
         Function<String, Request> set = path -> new Request.SetData(path, data(SMALL), -1);
         return Stream.of(
                 op(OpCode.MULTI, "", OPERATIONS, f -> multi(f, OpCode.MULTI, each(f.children(f.size), set))),
-                op(OpCode.MULTI, "-large", new Size(100, "operations"), f -> multi(
-                        f, OpCode.MULTI, each(f.children(f.size), set))),
+                op(
+                        OpCode.MULTI,
+                        "-large",
+                        new Size(100, "operations"),
+                        f -> multi(f, OpCode.MULTI, each(f.children(f.size), set))),
                 op(OpCode.MULTI, "-create-delete", OPERATIONS, f -> {
                     List<String> paths = Znodes.below(f.root, f.size / 2);
                     Stream<Request> deletes = paths.stream().map(path -> new Request.Delete(path, -1));
-                    return multi(f, OpCode.MULTI, Stream.concat(paths.stream().map(Znodes::create), deletes).toList());
+                    return multi(
+                            f,
+                            OpCode.MULTI,
+                            Stream.concat(paths.stream().map(Znodes::create), deletes)
+                                    .toList());
                 }),
-                op(OpCode.CHECK, "", OPERATIONS, f -> multi(
-                        f, OpCode.MULTI, each(f.children(f.size), path -> new Request.Check(path, 0)))),
-                op(OpCode.MULTI_READ, "", OPERATIONS, f -> multi(
-                        f, OpCode.MULTI_READ, each(f.children(f.size), path -> read(OpCode.GET_DATA, path)))));
+                op(
+                        OpCode.CHECK,
+                        "",
+                        OPERATIONS,
+                        f -> multi(f, OpCode.MULTI, each(f.children(f.size), path -> new Request.Check(path, 0)))),
+                op(
+                        OpCode.MULTI_READ,
+                        "",
+                        OPERATIONS,
+                        f -> multi(
+                                f, OpCode.MULTI_READ, each(f.children(f.size), path -> read(OpCode.GET_DATA, path)))));
     }
 
     private static Stream<Feature> sessions() {
@@ -197,29 +249,41 @@ final class OperationFeatures {
                     return once(() -> f.newSession().close());
                 }),
                 op(OpCode.CREATE_SESSION, "-resume", SESSIONS, f -> {
-f.others(f.size);
-return once(f.session::reconnect);}),
-                op(OpCode.CLOSE_SESSION, "", EPHEMERALS, f -> once(() -> {
-                    var owner = new ArrayList<Session>();
-                    f.unmeasured(() -> {
-                        owner.add(f.newSession());
-                        // Fails if the previous session has left a znode.
-                        f.children(owner.getFirst(), f.size, CreateMode.EPHEMERAL);
-                    });
-                    owner.getFirst().close();
-                })),
+                    f.others(f.size);
+                    return once(f.session::reconnect);
+                }),
+                op(
+                        OpCode.CLOSE_SESSION,
+                        "",
+                        EPHEMERALS,
+                        f -> once(() -> {
+                            var owner = new ArrayList<Session>();
+                            f.unmeasured(() -> {
+                                owner.add(f.newSession());
+                                // Fails if the previous session has left a znode.
+                                f.children(owner.getFirst(), f.size, CreateMode.EPHEMERAL);
+                            });
+                            owner.getFirst().close();
+                        })),
                 op(OpCode.PING, "", SESSIONS, f -> {
                     f.others(f.size);
                     return once(() -> f.session.call(new Request.Bare(OpCode.PING)));
                 }),
-                op(OpCode.AUTH, "", new Size(20, "bytes"), f -> once(() -> f.session.logIn("user", "x".repeat(f.size)))),
+                op(
+                        OpCode.AUTH,
+                        "",
+                        new Size(20, "bytes"),
+                        f -> once(() -> f.session.logIn("user", "x".repeat(f.size)))),
                 op(OpCode.WHO_AM_I, "", new Size(2, "logins"), f -> {
                     for (int i = 0; i < f.size; i++) {
                         f.session.logIn("user-" + i, "secret");
                     }
                     // The address is an identity too.
                     Request request = new Request.Bare(OpCode.WHO_AM_I);
-                    return f.repeat(request, Response.Identities.class, r -> r.identities().size() > f.size);
+                    return f.repeat(
+                            request,
+                            Response.Identities.class,
+                            r -> r.identities().size() > f.size);
                 }));
     }
 
@@ -244,7 +308,10 @@ return once(f.session::reconnect);}),
 
     private static Operation list(Fixture f) throws IOException {
         f.children(f.size);
-        return f.repeat(read(OpCode.GET_CHILDREN, f.root), Response.Names.class, r -> r.names().size() == f.size);
+        return f.repeat(
+                read(OpCode.GET_CHILDREN, f.root),
+                Response.Names.class,
+                r -> r.names().size() == f.size);
     }
 
     private static Operation sync(Fixture f) throws IOException {
@@ -253,15 +320,27 @@ return once(f.session::reconnect);}),
     }
 
     private static Operation multi(Fixture f, OpCode op, List<Request> parts) {
-        return f.repeat(new Request.Multi(op, parts), Response.Multi.class, r -> r.results().size() == parts.size());
+        return f.repeat(
+                new Request.Multi(op, parts),
+                Response.Multi.class,
+                r -> r.results().size() == parts.size());
     }
 
     private static Feature create(OpCode op, String variant, CreateMode mode) {
         long ttlMillis = op == OpCode.CREATE_TTL ? Duration.ofHours(1).toMillis() : 0;
         return op(op, variant, SIBLINGS, f -> {
             f.children(f.size);
-            return creating(f, times(BATCH, i -> new Request.Create(
-                    op, f.root + "/new-" + i, data(SMALL), List.copyOf(Acl.OPEN), mode.flags(), ttlMillis)));
+            return creating(
+                    f,
+                    times(
+                            BATCH,
+                            i -> new Request.Create(
+                                    op,
+                                    f.root + "/new-" + i,
+                                    data(SMALL),
+                                    List.copyOf(Acl.OPEN),
+                                    mode.flags(),
+                                    ttlMillis)));
         });
     }
 
@@ -277,9 +356,13 @@ return once(f.session::reconnect);}),
 
     /// An ACL that differs for each `number`. Only its last entry matches the fixture's session.
     private static List<Acl> acl(Fixture f, int number) {
-        return times(f.size, i -> new Acl(
-                Acl.ALL,
-                i < f.size - 1 ? new Identity("digest", "user-" + number + "-" + i + ":hash") : new Identity("ip", "127.0.0.1")));
+        return times(
+                f.size,
+                i -> new Acl(
+                        Acl.ALL,
+                        i < f.size - 1
+                                ? new Identity("digest", "user-" + number + "-" + i + ":hash")
+                                : new Identity("ip", "127.0.0.1")));
     }
 
     private static String protect(Fixture f) throws IOException {
@@ -300,7 +383,8 @@ return once(f.session::reconnect);}),
                 .findFirst()
                 .orElseThrow();
         var request = new Request.Reconfig(member, null, null, -1);
-        return f.send(List.of(request), Response.Data.class, reply -> text(reply).contains(member));
+        return f.send(
+                List.of(request), Response.Data.class, reply -> text(reply).contains(member));
     }
 
     private static String text(Response response) {
@@ -313,7 +397,12 @@ return once(f.session::reconnect);}),
         return once(() -> {
             session.reconnect();
             SaslClient client = Sasl.createSaslClient(
-                    new String[] {"DIGEST-MD5"}, Setup.USER, "zookeeper", "zk-sasl-md5", Map.of(), OperationFeatures::answer);
+                    new String[] {"DIGEST-MD5"},
+                    Setup.USER,
+                    "zookeeper",
+                    "zk-sasl-md5",
+                    Map.of(),
+                    OperationFeatures::answer);
             for (byte[] token = new byte[0]; !client.isComplete(); ) {
                 token = client.evaluateChallenge(((Response.Token) session.call(new Request.Sasl(token))).token());
             }

@@ -74,6 +74,11 @@ final class Session implements AutoCloseable {
         call(new Request.Auth(0, "digest", (user + ":" + secret).getBytes(UTF_8)));
     }
 
+    /// The number of requests so far, without pings and logins.
+    int requests() {
+        return lastXid;
+    }
+
     Zxid lastZxid() {
         return lastZxid;
     }

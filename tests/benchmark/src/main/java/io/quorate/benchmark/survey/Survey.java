@@ -1,10 +1,7 @@
 package io.quorate.benchmark.survey;
 
-import io.quorate.benchmark.ensemble.CpuClock;
 import io.quorate.benchmark.ensemble.Ensemble;
 import io.quorate.benchmark.ensemble.ServerProcesses;
-import io.quorate.benchmark.load.Endpoint;
-import io.quorate.benchmark.survey.Feature.Measure;
 import io.quorate.benchmark.survey.Finding.Costs;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,7 +17,9 @@ public final class Survey {
     public static final List<Feature> FEATURES = Stream.of(
                     OperationFeatures.all(),
                     WatchFeatures.all(),
-                    MonitoringFeatures.all())
+                    MonitoringFeatures.all(),
+                    ClientFeatures.all(),
+                    CommandFeatures.all())
             .flatMap(features -> features)
             .toList();
 
@@ -97,13 +96,11 @@ public final class Survey {
         Ensemble ensemble = setup.start(product, processes);
         started.add(ensemble);
         versions.put(product.name(), ensemble.version());
-        Endpoint leader = ensemble.leader();
-        return new Target(product, leader, ensemble.config(leader), new CpuClock(ensemble.processes()));
+        return Target.of(product, ensemble);
     }
 
     private void warmUp(Feature feature, Target target, Duration share) throws IOException {
-        // A command is a new JVM each time.
-        if (feature.measure != Measure.WALL_CLOCK) {
+        if (feature.warmsUp()) {
             try (var trial = new Trial(feature, target, feature.smallSize(options.seed), options.inFlight)) {
                 trial.run(share.compareTo(options.time) > 0 ? share : options.time);
             }

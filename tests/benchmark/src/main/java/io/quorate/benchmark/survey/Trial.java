@@ -59,7 +59,7 @@ final class Trial implements AutoCloseable {
 
     /// Runs the operation for the duration, and again while the JIT compilers are busy.
     void warmUp(Duration duration) throws IOException {
-        for (int i = 0; i < MAX_WARM_UPS; i++) {
+        for (int i = 0; i < MAX_WARM_UPS && feature.warmsUp(); i++) {
             long compiling = cpu.compilerNanos();
             long working = fixture.nanos();
             run(duration);
@@ -91,14 +91,16 @@ final class Trial implements AutoCloseable {
         });
     }
 
+    /// Those of all sessions but the fixture's own.
     private long receivedRequests() throws IOException {
         if (feature.measure != Measure.CLIENT_CPU) {
             return 0;
         }
         return RECEIVED.matcher(FourLetterWord.ask(fixture.target.port("clientPort"), "cons"))
-                .results()
-                .mapToLong(connection -> Long.parseLong(connection.group(1)))
-                .sum();
+                        .results()
+                        .mapToLong(connection -> Long.parseLong(connection.group(1)))
+                        .sum()
+                - fixture.session.requests();
     }
 
     boolean hasRunFor(Duration duration) {

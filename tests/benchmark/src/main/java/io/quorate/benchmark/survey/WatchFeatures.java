@@ -52,7 +52,9 @@ final class WatchFeatures {
                     List<String> paths = f.children(f.size);
                     return () -> {
                         f.unmeasured(() -> f.session.call(each(paths, WatchFeatures::watch)));
-                        return f.session.call(select(OpCode.REMOVE_WATCHES, paths, DATA)).size();
+                        return f.session
+                                .call(select(OpCode.REMOVE_WATCHES, paths, DATA))
+                                .size();
                     };
                 }),
                 op(OpCode.SET_WATCHES, "", WATCHES, f -> restoring(f, OpCode.SET_WATCHES)),
@@ -88,8 +90,10 @@ final class WatchFeatures {
                     String path = f.znode(0);
                     return lasting(f, f.sessions(f.size), add(path, PERSISTENT), path);
                 }),
-                new Feature("watch-recursive", WATCHERS, f -> lasting(
-                        f, f.sessions(f.size), add(f.root, RECURSIVE), f.znode(0))),
+                new Feature(
+                        "watch-recursive",
+                        WATCHERS,
+                        f -> lasting(f, f.sessions(f.size), add(f.root, RECURSIVE), f.znode(0))),
                 new Feature("watch-recursive-others", new Size(200, "other watches"), f -> {
                     List<String> paths = f.children(f.size);
                     List<Session> watcher = f.sessions(1);

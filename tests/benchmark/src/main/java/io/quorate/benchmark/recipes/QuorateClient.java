@@ -36,8 +36,8 @@ public final class QuorateClient implements RecipeClient {
                 Coordinator.builder(keys == null ? settings : settings.withTls(new Tls(keys.newContext(), false)))
                         .sessionTimeout(SESSION_TIMEOUT)
                         .connectTimeout(SESSION_TIMEOUT)
-// Curator has no logger either.
-.logging(false)
+                        // Curator has no logger either.
+                        .logging(false)
                         .connect());
     }
 

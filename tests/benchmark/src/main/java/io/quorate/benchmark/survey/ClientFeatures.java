@@ -28,6 +28,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -196,7 +197,8 @@ final class ClientFeatures {
             for (int turn = 0; turn < TURNS; turn++) {
                 client.hold(recipe, f.root + "/recipe", () -> {
                     maxHolders.accumulateAndGet(holders.incrementAndGet(), Math::max);
-                    Thread.yield();
+                    // Gives a second holder time to show.
+                    LockSupport.parkNanos(f.size == 1 ? 0 : 100_000);
                     holders.decrementAndGet();
                 });
             }

@@ -20,7 +20,7 @@ import org.apache.curator.framework.recipes.locks.Lease;
 import org.apache.zookeeper.data.Stat;
 
 /// Uses the cheapest call that does the job.
-record CuratorLibrary(@Override CuratorClient recipes) implements ClientLibrary {
+record CuratorLibrary(CuratorClient recipes) implements ClientLibrary {
     private CuratorFramework curator() {
         return recipes.curator();
     }

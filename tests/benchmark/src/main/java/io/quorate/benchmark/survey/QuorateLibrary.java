@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /// Uses only the stable API.
-record QuorateLibrary(@Override QuorateClient recipes) implements ClientLibrary {
+record QuorateLibrary(QuorateClient recipes) implements ClientLibrary {
     private Znodes znodes() {
         return recipes.coordinator().znodes();
     }

@@ -128,7 +128,7 @@ final class ScenariosTest {
         }
 
         @Override
-        public void register(Instance instance) {
+        public AutoCloseable register(Instance instance) {
             throw new UnsupportedOperationException();
         }
 

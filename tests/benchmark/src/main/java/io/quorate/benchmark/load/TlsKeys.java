@@ -30,7 +30,7 @@ public record TlsKeys(Path file, KeyManagerFactory keyManagers, TrustManagerFact
         String keytool =
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
         var command = new ArrayList<>(List.of(keytool, "-genkeypair", "-keyalg", "EC", "-groupname", "secp256r1"));
-        command.addAll(List.of("-dname", "CN=benchmark", "-alias", KEY_ALIAS));
+        command.addAll(List.of("-dname", "CN=benchmark", "-ext", "san=ip:127.0.0.1", "-alias", KEY_ALIAS));
         command.addAll(List.of("-storepass", PASSWORD, "-keystore", file.toString()));
         command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
         String _ = Command.of(command).in(directory).run().succeeded();

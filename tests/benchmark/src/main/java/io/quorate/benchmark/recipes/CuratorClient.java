@@ -75,7 +75,6 @@ public final class CuratorClient implements RecipeClient {
         if (keys != null) {
             config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
             config.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, ClientCnxnSocketNetty.class.getName());
-            config.setProperty("zookeeper.ssl.hostnameVerification", "false");
             for (String store : List.of("zookeeper.ssl.keyStore", "zookeeper.ssl.trustStore")) {
                 config.setProperty(store + ".location", keys.file().toString());
                 config.setProperty(store + ".password", TlsKeys.PASSWORD);

@@ -33,7 +33,7 @@ public final class QuorateClient implements RecipeClient {
     public static QuorateClient connect(String server, @Nullable TlsKeys keys) throws InterruptedException {
         ClientSettings settings = ClientSettings.of(ConnectString.parse(server));
         return new QuorateClient(
-                Coordinator.builder(keys == null ? settings : settings.withTls(new Tls(keys.newContext(), false)))
+                Coordinator.builder(keys == null ? settings : settings.withTls(new Tls(keys.newContext(), true)))
                         .sessionTimeout(SESSION_TIMEOUT)
                         .connectTimeout(SESSION_TIMEOUT)
                         // Curator has no logger either.

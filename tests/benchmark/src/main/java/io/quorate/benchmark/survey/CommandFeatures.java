@@ -136,7 +136,8 @@ final class CommandFeatures {
     private static Operation cleanup(Fixture f) throws IOException {
         Path data = directory(f);
         Path files = Files.createDirectory(data.resolve("version-2"));
-        Operation cleanup = script(f, CLEANUP, "", data, data, "-n", 3);
+        Files.writeString(data.resolve("zoo.cfg"), "dataDir=" + data + "\n");
+        Operation cleanup = run(f, data, line(f, CLEANUP, List.of("-n", "3"), List.of(data.toString(), "-n", "3")), "");
         return () -> {
             f.unmeasured(() -> {
                 for (int zxid = 1; zxid <= f.size; zxid++) {
@@ -182,9 +183,15 @@ final class CommandFeatures {
                 .toList();
     }
 
-    /// The command uses the server's `zoo.cfg`, and ZooKeeper's commands also its `logback.xml`.
     private static Operation run(Fixture f, List<String> line, String expected) {
-        Command command = Command.of(line).in(home(f)).with("ZOOCFGDIR", home(f).toString());
+        return run(f, home(f), line, expected);
+    }
+
+    /// ZooKeeper's commands use the `logback.xml` of its server.
+    ///
+    /// @param config the directory of `zoo.cfg`
+    private static Operation run(Fixture f, Path config, List<String> line, String expected) {
+        Command command = Command.of(line).in(home(f)).with("ZOOCFGDIR", config.toString());
         if (f.target.product() instanceof Product.ZooKeeper zooKeeper) {
             command.with(
                     "CLASSPATH",

@@ -21,22 +21,14 @@ import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Response;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import javax.security.auth.callback.Callback;
-import javax.security.auth.callback.NameCallback;
-import javax.security.auth.callback.PasswordCallback;
-import javax.security.sasl.RealmCallback;
-import javax.security.sasl.Sasl;
-import javax.security.sasl.SaslClient;
 
-/// The operations of the client protocol, except those of {@link WatchFeatures}.
+/// The operations of the client protocol, except those of {@link SessionFeatures} and {@link WatchFeatures}.
 final class OperationFeatures {
     private static final Size BYTES = new Size(100, "bytes");
     private static final Size MANY_BYTES = new Size(50_000, "bytes");
@@ -44,11 +36,11 @@ final class OperationFeatures {
     private static final Size CHILDREN = new Size(100, "children");
     private static final Size ENTRIES = new Size(5, "ACL entries");
     private static final Size OPERATIONS = new Size(10, "operations");
-    private static final Size EPHEMERALS = new Size(50, "ephemerals");
-    private static final Size SESSIONS = new Size(4, "other sessions");
+    static final Size EPHEMERALS = new Size(50, "ephemerals");
+    static final Size SESSIONS = new Size(4, "other sessions");
 
     /// Operations between two unmeasured parts, which blur the clock.
-    static final int BATCH = 100;
+    private static final int BATCH = 100;
 
     private static final int SMALL = Znodes.CONTENT_BYTES;
 
@@ -56,9 +48,8 @@ final class OperationFeatures {
 
     static Stream<Feature> all() {
         return Stream.concat(
-                withTls(Stream.of(reads(), writes(), multis(), sessions()).flatMap(features -> features)),
+                withTls(Stream.of(reads(), writes(), multis()).flatMap(features -> features)),
                 Stream.of(
-                        op(OpCode.SASL, "", SESSIONS, OperationFeatures::sasl).on(Setup.SASL),
                         op(OpCode.RECONFIG, "", SESSIONS, OperationFeatures::reconfig)
                                 .on(Setup.ENSEMBLE),
                         op(OpCode.SYNC, "-ensemble", SESSIONS, OperationFeatures::sync)
@@ -242,51 +233,6 @@ final class OperationFeatures {
                                 f, OpCode.MULTI_READ, each(f.children(f.size), path -> read(OpCode.GET_DATA, path)))));
     }
 
-    private static Stream<Feature> sessions() {
-        return Stream.of(
-                op(OpCode.CREATE_SESSION, "", SESSIONS, f -> {
-                    f.others(f.size);
-                    return once(() -> f.newSession().close());
-                }),
-                op(OpCode.CREATE_SESSION, "-resume", SESSIONS, f -> {
-                    f.others(f.size);
-                    return once(f.session::reconnect);
-                }),
-                op(
-                        OpCode.CLOSE_SESSION,
-                        "",
-                        EPHEMERALS,
-                        f -> once(() -> {
-                            var owner = new ArrayList<Session>();
-                            f.unmeasured(() -> {
-                                owner.add(f.newSession());
-                                // Fails if the previous session has left a znode.
-                                f.children(owner.getFirst(), f.size, CreateMode.EPHEMERAL);
-                            });
-                            owner.getFirst().close();
-                        })),
-                op(OpCode.PING, "", SESSIONS, f -> {
-                    f.others(f.size);
-                    return once(() -> f.session.call(new Request.Bare(OpCode.PING)));
-                }),
-                op(
-                        OpCode.AUTH,
-                        "",
-                        new Size(20, "bytes"),
-                        f -> once(() -> f.session.logIn("user", "x".repeat(f.size)))),
-                op(OpCode.WHO_AM_I, "", new Size(2, "logins"), f -> {
-                    for (int i = 0; i < f.size; i++) {
-                        f.session.logIn("user-" + i, "secret");
-                    }
-                    // The address is an identity too.
-                    Request request = new Request.Bare(OpCode.WHO_AM_I);
-                    return f.repeat(
-                            request,
-                            Response.Identities.class,
-                            r -> r.identities().size() > f.size);
-                }));
-    }
-
     static List<Request> each(List<String> paths, Function<String, Request> request) {
         return paths.stream().map(request).toList();
     }
@@ -389,34 +335,5 @@ final class OperationFeatures {
 
     private static String text(Response response) {
         return new String(requireNonNull(((Response.Data) response).data()), UTF_8);
-    }
-
-    /// A login with DIGEST-MD5 on a new connection. ZooKeeper prepares the login when it accepts the connection.
-    private static Operation sasl(Fixture f) throws IOException {
-        Session session = f.others(f.size).getFirst();
-        return once(() -> {
-            session.reconnect();
-            SaslClient client = Sasl.createSaslClient(
-                    new String[] {"DIGEST-MD5"},
-                    Setup.USER,
-                    "zookeeper",
-                    "zk-sasl-md5",
-                    Map.of(),
-                    OperationFeatures::answer);
-            for (byte[] token = new byte[0]; !client.isComplete(); ) {
-                token = client.evaluateChallenge(((Response.Token) session.call(new Request.Sasl(token))).token());
-            }
-        });
-    }
-
-    private static void answer(Callback[] callbacks) {
-        for (Callback callback : callbacks) {
-            switch (callback) {
-                case NameCallback name -> name.setName(Setup.USER);
-                case PasswordCallback password -> password.setPassword(Setup.PASSWORD.toCharArray());
-                case RealmCallback realm -> realm.setText(realm.getDefaultText());
-                default -> throw new IllegalArgumentException("unexpected " + callback);
-            }
-        }
     }
 }

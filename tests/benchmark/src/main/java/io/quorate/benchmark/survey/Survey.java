@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 public final class Survey {
     public static final List<Feature> FEATURES = Stream.of(
                     OperationFeatures.all(),
+                    SessionFeatures.all(),
                     WatchFeatures.all(),
                     MonitoringFeatures.all(),
                     ClientFeatures.all(),

@@ -1,8 +1,7 @@
 /// Measures the cost of each feature briefly, on Quorate and on ZooKeeper in turns, to find the weak ones.
 ///
-/// {@link OperationFeatures}, {@link WatchFeatures}, {@link MonitoringFeatures}, {@link ClientFeatures} and
-/// {@link CommandFeatures} list the {@link Feature}s. Each feature prepares its data in a {@link Fixture}, and checks
-/// its own replies. {@link Survey} starts the servers and measures.
+/// Each class named like {@link OperationFeatures} lists {@link Feature}s. A feature prepares its data in a
+/// {@link Fixture}, and checks its own replies. {@link Survey} starts the servers and measures.
 @NullMarked
 package io.quorate.benchmark.survey;
 

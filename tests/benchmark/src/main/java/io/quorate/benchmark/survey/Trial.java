@@ -9,13 +9,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
 
 /// The measurement of one feature at one size on one product, summed over its turns.
 final class Trial implements AutoCloseable {
-    /// A connection with a session, in the reply to `cons`.
-    private static final Pattern RECEIVED = Pattern.compile("recved=(\\d+),sent=\\d+,sid=");
-
     private static final int MAX_WARM_UPS = 3;
 
     private final Feature feature;
@@ -25,6 +21,7 @@ final class Trial implements AutoCloseable {
     private long operations;
     private long nanos;
     private long requests;
+    private long words;
     private long elapsedNanos;
 
     Trial(Feature feature, Target target, int size, int inFlight) throws IOException {
@@ -96,10 +93,11 @@ final class Trial implements AutoCloseable {
         if (feature.measure != Measure.CLIENT_CPU) {
             return 0;
         }
-        return RECEIVED.matcher(FourLetterWord.ask(fixture.target.port("clientPort"), "cons"))
-                        .results()
-                        .mapToLong(connection -> Long.parseLong(connection.group(1)))
-                        .sum()
+        String reply = FourLetterWord.ask(fixture.target.port("clientPort"), "srvr");
+        // The server counts each word as a request.
+        words++;
+        return Long.parseLong(FourLetterWord.field(reply, "Received").orElseThrow())
+                - words
                 - fixture.session.requests();
     }
 

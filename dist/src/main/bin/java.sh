@@ -267,8 +267,10 @@ TRIM_NATIVE=-XX:TrimNativeHeapInterval=10000
 server_options() {
   local package tuning=(-XX:CompileCommand=quiet)
   # A start runs the JDK's code for jars and lambdas thousands of times, and then never again. Compiling it would take a
-  # third of the start's CPU time. What requests use of the JDK reaches the higher thresholds at once.
-  for package in java jdk sun; do
+  # third of the start's CPU time. The rest of the JDK is compiled as usual: monitoring and heartbeats call it too rarely
+  # to reach a higher threshold.
+  for package in java/util/{jar,zip} java/lang/{invoke,constant,classfile} java/security sun/{invoke,net/www} \
+    jdk/internal/{classfile,constant,loader}; do
     tuning+=("-XX:CompileCommand=CompileThresholdScaling,$package/*.*,10.0")
   done
   # A server compiles for about eight seconds of CPU time, and again for each new kind of load. Compiling a large method

@@ -15,13 +15,28 @@ public final class ExpiryTable {
     /// Keeps a packet within the smallest usable `jute.maxbuffer`.
     private static final int MAX_PACKET_ENTRIES = 50;
 
-    private final Map<SessionId, Expiry> sessions = new LinkedHashMap<>();
+    private Map<SessionId, Expiry> sessions = new LinkedHashMap<>();
     private long epoch;
     private long sequence;
     private long clockMillis;
 
-    public boolean isNewerThan(ExpiryTable other) {
-        return epoch != other.epoch ? epoch > other.epoch : sequence > other.sequence;
+    /// Whether the packet is from a later state than this table.
+    public boolean isOlderThan(Expiries packet) {
+        return epoch != packet.epoch() ? epoch < packet.epoch() : sequence < packet.sequence();
+    }
+
+    /// Moves all content to a new table.
+    public ExpiryTable take() {
+        ExpiryTable taken = new ExpiryTable();
+        taken.apply(new Expiries(epoch, sequence, clockMillis, Map.of()));
+        taken.sessions = sessions;
+        sessions = new LinkedHashMap<>();
+        clear();
+        return taken;
+    }
+
+    public boolean hasEpoch() {
+        return epoch > 0;
     }
 
     /// Adds the entries of a packet. The first packet of an epoch replaces the table.

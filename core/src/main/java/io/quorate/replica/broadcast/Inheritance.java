@@ -9,7 +9,8 @@ import io.quorate.session.ExpiryTable;
 import io.quorate.zab.quorum.Configurations;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Continues the session timeouts of the former leader. Every session starts with a full timeout, which is always safe.
@@ -18,7 +19,12 @@ final class Inheritance {
     private record Start(GlobalSessions sessions, Configurations configurations, long millis, boolean mayRestart) {}
 
     private final ServerContext context;
-    private final Map<ServerId, ExpiryTable> tables = new TreeMap<>();
+    private final Set<ServerId> senders = new TreeSet<>();
+
+    /// The newest table so far, and who has sent it. As a rule all are equal, and this server's own serves.
+    private ExpiryTable newest;
+
+    private ServerId newestFrom;
 
     /// The end of the full timeout of each session that has not been touched in this epoch.
     private final Map<SessionId, Long> untouched = new LinkedHashMap<>();
@@ -27,22 +33,35 @@ final class Inheritance {
 
     Inheritance(ServerContext context) {
         this.context = context;
+        newest = context.expiries();
+        newestFrom = context.settings().self();
     }
 
     /// Adds a part of a server's table. A server that has restarted has none.
     void add(ServerId server, PeerMessage.Expiries part) {
         if (part.epoch() > 0 && context.membership().configurations().isVoter(server)) {
-            ExpiryTable table = tables.computeIfAbsent(server, ignored -> new ExpiryTable());
-            table.apply(part);
-            part.sessions().keySet().stream()
-                    .filter(session -> !context.history().tree().sessions().containsKey(session))
-                    .forEach(table::remove);
+            senders.add(server);
+            if (newest.isOlderThan(part)) {
+                newest = new ExpiryTable();
+                newestFrom = server;
+            }
+            if (server.equals(newestFrom)) {
+                newest.apply(part);
+                part.sessions().keySet().stream()
+                        .filter(session -> !context.history().tree().sessions().containsKey(session))
+                        .forEach(newest::remove);
+            }
         }
     }
 
-    /// The epoch is established.
+    /// The epoch is established. Empties the own table.
     void start(ExpiryTable own, GlobalSessions sessions) {
-        own.packets().forEach(part -> add(context.settings().self(), part));
+        ServerId self = context.settings().self();
+        if (own.hasEpoch() && context.membership().configurations().isVoter(self)) {
+            senders.add(self);
+        }
+        ExpiryTable taken = own.take();
+        newest = newestFrom.equals(self) ? taken : newest;
         long nowMillis = context.clock().nowMillis();
         // After a silence that ZooKeeper would have waited for, it would not have restarted the timeouts either.
         boolean mayRestart = !context.leaderTimeout().followsShortSilence();
@@ -65,12 +84,9 @@ final class Inheritance {
     /// @param changes gets the new expiry times
     boolean tryComplete(Map<SessionId, Expiry> changes) {
         Start begun = start;
-        if (begun == null || !begun.configurations().isQuorum(tables.keySet())) {
+        if (begun == null || !begun.configurations().isQuorum(senders)) {
             return false;
         }
-        ExpiryTable newest = tables.values().stream()
-                .reduce((one, other) -> other.isNewerThan(one) ? other : one)
-                .orElseThrow();
         untouched.forEach((session, fullMillis) -> {
             Expiry former = newest.continuedAt(session, begun.millis());
             if (former != null) {

@@ -38,7 +38,7 @@ public final class Renewals {
     /// Null once the former leader's expiry times are applied.
     private @Nullable Inheritance inheritance;
 
-    private final Map<SessionId, Expiry> changes = new LinkedHashMap<>();
+    private Map<SessionId, Expiry> changes = new LinkedHashMap<>();
     private final ArrayDeque<Report> reports = new ArrayDeque<>();
 
     /// 0 until the epoch is established, and if sessions are not confirmed.
@@ -139,7 +139,8 @@ public final class Renewals {
     private void publish() {
         if (epoch > 0) {
             List<PeerMessage.Expiries> packets = table.update(epoch, quorumContactMillis, changes);
-            changes.clear();
+            // Clearing takes as long as the map has ever been large, and at first it has all sessions.
+            changes = new LinkedHashMap<>();
             learners.forEach(learner -> sendTo(learner, packets));
         }
     }

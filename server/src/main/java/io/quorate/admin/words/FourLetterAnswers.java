@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +82,13 @@ public final class FourLetterAnswers implements FourLetterWords {
     private static final Set<String> ANSWERED_ALWAYS = Set.of(
             ConditionJson.WORD, "ruok", "envi", "gtmk", LAST_HOUR, SET_TRACE_MASK, "isro", FourLetters.TELNET_CLOSE);
 
-    private static final Set<String> QUICK = Set.of("ruok", "isro", "gtmk", "srvr", "wchs");
+    private static final Set<String> QUICK =
+            Set.of("ruok", "isro", "gtmk", "srvr", "wchs", "hash", FourLetters.TELNET_CLOSE);
+
+    /// Listing this many connections takes about as long as a batch of requests.
+    private static final int MAX_QUICK_CONNECTIONS = 200;
+
+    private static final Set<String> WITH_ARGUMENT = Set.of(SET_TRACE_MASK, SESSION, LAST_HOUR);
 
     /// What the tools need to know of a dedicated leader; see {@link ConditionJson#DEDICATED_LEADER}.
     private static final List<String> LEADER_WORDS = List.of("srvr", "conf", "mntr", "hash");
@@ -107,7 +114,9 @@ public final class FourLetterAnswers implements FourLetterWords {
 
     @Override
     public boolean isQuick(String word) {
-        return QUICK.contains(word);
+        return QUICK.contains(word)
+                || ((word.equals("cons") || word.equals("stat"))
+                        && stats.status().counts().connections() <= MAX_QUICK_CONNECTIONS);
     }
 
     private boolean isListed(String word) {
@@ -116,15 +125,19 @@ public final class FourLetterAnswers implements FourLetterWords {
 
     /// The word of `quorate rejoin` has its own credentials, so the whitelist does not apply.
     @Override
-    public @Nullable String answer(String command, Connections connections, InetAddress from) {
+    public @Nullable String answer(String command, Supplier<Connections> connections, InetAddress from) {
         return command.startsWith(RejoinWord.WORD + " ")
                 ? stats.operations().rejoin(command.substring(RejoinWord.WORD.length() + 1), from)
-                : answer(command, connections);
+                : answerIfKnown(command, connections);
     }
 
     @Override
     public @Nullable String answer(String command, Connections connections) {
-        String word = Stream.of(SET_TRACE_MASK, SESSION, LAST_HOUR).anyMatch(one -> command.startsWith(one + " "))
+        return answerIfKnown(command, () -> connections);
+    }
+
+    private @Nullable String answerIfKnown(String command, Supplier<Connections> connections) {
+        String word = command.startsWith(" ", 4) && WITH_ARGUMENT.contains(command.substring(0, 4))
                 ? command.substring(0, 4)
                 : command;
         if (!KNOWN.contains(word)) {
@@ -140,7 +153,7 @@ public final class FourLetterAnswers implements FourLetterWords {
         return reply(word, command, status, connections);
     }
 
-    private String reply(String word, String command, Status status, Connections connections) {
+    private String reply(String word, String command, Status status, Supplier<Connections> connections) {
         return switch (word) {
             case "ruok" -> "imok";
             case "isro" -> status.readOnly() ? "ro" : status.serving() ? "rw" : "null";
@@ -151,18 +164,18 @@ public final class FourLetterAnswers implements FourLetterWords {
                 yield Long.toString(mask);
             }
             case FourLetters.TELNET_CLOSE -> "";
-            case "srvr" -> version() + server(connections);
+            case "srvr" -> version() + server(connections.get());
             case "stat" ->
-                version() + "Clients:\n" + lines(connections.rows(), ConnectionFormat::brief) + "\n"
-                        + server(connections);
-            case "mntr" -> monitor(connections);
-            case ConditionJson.WORD -> conditions(status, connections);
+                version() + "Clients:\n" + lines(connections.get().rows(), ConnectionFormat::brief) + "\n"
+                        + server(connections.get());
+            case "mntr" -> monitor(connections.get());
+            case ConditionJson.WORD -> conditions(status, connections.get());
             case "conf" -> configuration();
             case "envi" ->
                 "Environment:\n" + assignments(EnviReply.values(stats.version())) + "admin.url=" + stats.adminUrl()
                         + "\n";
-            case "cons" -> lines(connections.rows(), ConnectionFormat::full) + "\n";
-            case SESSION -> connectionOf(command, connections);
+            case "cons" -> lines(connections.get().rows(), ConnectionFormat::full) + "\n";
+            case SESSION -> connectionOf(command, connections.get());
             case ConnectedSession.WORD -> ConnectedSession.reply(stats.connectedSessions(), Logins.arePublic(allowed));
             case LAST_HOUR -> {
                 long after = command.equals(word) ? -1 : Long.parseLong(command.substring(word.length() + 1));
@@ -187,7 +200,7 @@ public final class FourLetterAnswers implements FourLetterWords {
                 yield listing == null
                         ? NOT_SERVING
                         : SessionDump.of(
-                                listing, connections, stats.configured().tickMillis());
+                                listing, connections.get(), stats.configured().tickMillis());
             }
             case "wchc" ->
                 withSessionsAndWatches(listing -> WatchListing.text(WatchListing.bySession(listing.watches())));
@@ -264,7 +277,7 @@ public final class FourLetterAnswers implements FourLetterWords {
             Fields replies = new Fields();
             LEADER_WORDS.stream()
                     .filter(this::allows)
-                    .forEach(word -> replies.with(word, reply(word, word, status, connections)));
+                    .forEach(word -> replies.with(word, reply(word, word, status, () -> connections)));
             reply.with(ConditionJson.DEDICATED_LEADER, replies);
         }
         return Json.of(reply) + "\n";

@@ -37,16 +37,17 @@ record DiskUsage(ServerConfig.Directories directories, int maxRecordBytes) {
     }
 
     long snapshotBytes() {
-        return sizeBytes(directories.snapshots(), "snapshot.*");
+        return sizeBytes(directories.snapshots(), "snapshot.");
     }
 
     long logBytes() {
-        return sizeBytes(directories.logs(), "log.*");
+        return sizeBytes(directories.logs(), "log.");
     }
 
-    private static long sizeBytes(Path directory, String names) {
+    private static long sizeBytes(Path directory, String prefix) {
         long sum = 0;
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, names)) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(
+                directory, file -> file.getFileName().toString().startsWith(prefix))) {
             for (Path file : files) {
                 // The length is 0 if the file has just been purged.
                 sum += file.toFile().length();

@@ -68,7 +68,7 @@ record FirstMessageReader(ClientListener listener) {
 
     private @Nullable String answer(ClientConnection connection, String word) {
         return listener.words()
-                .answer(word, listener.table(), connection.remote().getAddress());
+                .answer(word, listener::table, connection.remote().getAddress());
     }
 
     private void dispatch(ClientConnection connection, byte[] frame) {

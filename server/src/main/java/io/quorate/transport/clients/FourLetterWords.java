@@ -3,6 +3,7 @@ package io.quorate.transport.clients;
 import io.quorate.protocol.client.FourLetters;
 import io.quorate.transport.clients.statistics.Connections;
 import java.net.InetAddress;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Answers four-letter words, which an operator sends at the start of a connection instead of a handshake.
@@ -26,8 +27,8 @@ public interface FourLetterWords {
     @Nullable
     String answer(String word, Connections connections);
 
-    /// The same, for an implementation that needs the sender's address.
-    default @Nullable String answer(String word, Connections connections, InetAddress from) {
-        return answer(word, connections);
+    /// The same, for an implementation that needs the sender's address, or not always the connections.
+    default @Nullable String answer(String word, Supplier<Connections> connections, InetAddress from) {
+        return answer(word, connections.get());
     }
 }

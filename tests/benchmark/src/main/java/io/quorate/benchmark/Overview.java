@@ -132,7 +132,8 @@ final class Overview {
                 .toList();
         servers.forEach(server -> table.number(Summary.displayName(server), row -> row.medianText(server)));
         for (String other : servers) {
-            if (!List.of(first, ServerUnderTest.Etcd.NAME, ServerUnderTest.Floor.NAME).contains(other)) {
+            if (!List.of(first, ServerUnderTest.Etcd.NAME, ServerUnderTest.Floor.NAME)
+                    .contains(other)) {
                 String ratio = Summary.displayName(first) + " / " + Summary.displayName(other);
                 table.number(ratio + " (range)", row -> Summary.spread(row.ratio(first, other)));
                 if (cpu != null) {

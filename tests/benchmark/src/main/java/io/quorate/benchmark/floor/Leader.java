@@ -1,6 +1,5 @@
 package io.quorate.benchmark.floor;
 
-import java.util.concurrent.TimeUnit;
 import io.quorate.replica.FailoverSettings;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -8,6 +7,7 @@ import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /// Proposes its own writes and the forwarded ones in batches, and flushes each batch in parallel with the followers.
 /// It collects the next batch until a majority has flushed this one. A commit travels with the next proposal if that
@@ -79,7 +79,9 @@ final class Leader extends Role {
 
     @Override
     long sleepMillis() {
-        return followers.isEmpty() ? 0 : Math.max(0, TimeUnit.NANOSECONDS.toMillis(heartbeatAtNanos - System.nanoTime())) + 1;
+        return followers.isEmpty()
+                ? 0
+                : Math.max(0, TimeUnit.NANOSECONDS.toMillis(heartbeatAtNanos - System.nanoTime())) + 1;
     }
 
     private ByteBuffer propose() {

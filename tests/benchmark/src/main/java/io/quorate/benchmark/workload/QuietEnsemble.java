@@ -1,8 +1,8 @@
 package io.quorate.benchmark.workload;
 
-import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.ensemble.Ensemble;
 import io.quorate.benchmark.ensemble.EnsembleSpec;
+import io.quorate.benchmark.ensemble.ServerUnderTest;
 import io.quorate.benchmark.load.QuietSessions;
 import java.io.IOException;
 import java.time.Duration;

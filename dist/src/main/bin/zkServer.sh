@@ -294,8 +294,9 @@ case $verb in
     ;;
   stop) stop ;;
   version)
-    jvm_options
-    exec "$JAVA" "${JVM_OPTIONS[@]}" -XX:TieredStopAtLevel=1 -cp "$CLASSPATH" io.quorate.runtime.QuorateMain version
+    client_options
+    add_cache "$ZOOKEEPER_PREFIX/lib" command
+    exec "$JAVA" "${JVM_OPTIONS[@]}" -cp "$CLASSPATH" io.quorate.runtime.QuorateMain version
     ;;
   restart)
     # Checked before the running server is stopped.

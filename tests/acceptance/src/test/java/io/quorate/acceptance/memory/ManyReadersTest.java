@@ -2,12 +2,12 @@ package io.quorate.acceptance.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.acceptance.harness.Eventually;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.RawSession;
 import io.quorate.acceptance.harness.RawSession.Body;
 import io.quorate.acceptance.load.Parallel;
+import io.quorate.harness.Eventually;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

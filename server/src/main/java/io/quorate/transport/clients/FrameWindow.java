@@ -33,6 +33,7 @@ final class FrameWindow {
         addOverlap(jute.buffer(), 0, jute.size());
     }
 
+    @SuppressWarnings("ReferenceEquality") // only the writer's own array is overwritten later
     private void addOverlap(byte[] bytes, int at, int length) {
         int begin = Math.max(frameBytes, from);
         int end = (int) Math.min(Math.addExact(frameBytes, length), (long) from + BYTES);

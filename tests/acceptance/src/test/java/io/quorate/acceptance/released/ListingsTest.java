@@ -23,7 +23,8 @@ final class ListingsTest {
             Set.of("edit", "watch", "connect", "close", "redo", "help", "quit", "exit");
 
     /// How the console's pages name a route: `get('news')`, `request('PUT', 'acl'`.
-    private static final Pattern CONSOLE_ROUTE = Pattern.compile("(?:(?<![.\\w])get\\(|request\\('(\\w+)', )'(\\w+)'");
+    private static final Pattern CONSOLE_ROUTE =
+            Pattern.compile("(?:(?<![.\\w])get\\(|request\\w*\\('(\\w+)', )'(\\w+)'");
 
     @TempDir
     Path directory;

@@ -294,9 +294,8 @@ case $verb in
     ;;
   stop) stop ;;
   version)
-    client_options
-    add_cache "$ZOOKEEPER_PREFIX/lib" command
-    exec "$JAVA" "${JVM_OPTIONS[@]}" -cp "$CLASSPATH" io.quorate.runtime.QuorateMain version
+    jvm_options
+    exec "$JAVA" "${JVM_OPTIONS[@]}" -XX:TieredStopAtLevel=1 -cp "$CLASSPATH" io.quorate.runtime.QuorateMain version
     ;;
   restart)
     # Checked before the running server is stopped.
@@ -308,9 +307,8 @@ case $verb in
   status) status ;;
   print-classpath) echo "CLASSPATH=$CLASSPATH" ;;
   reload)
-    client_options
-    add_cache "$ZOOKEEPER_PREFIX/lib" command
-    exec "$JAVA" "${JVM_OPTIONS[@]}" -cp "$CLASSPATH" io.quorate.runtime.QuorateMain reload --config "$ZOOCFG"
+    jvm_options
+    exec "$JAVA" "${JVM_OPTIONS[@]}" -XX:TieredStopAtLevel=1 -cp "$CLASSPATH" io.quorate.runtime.QuorateMain reload --config "$ZOOCFG"
     ;;
   *)
     echo "Usage: $0 [--config <conf-dir>] {start|start-foreground|stop|version|restart|status|print-cmd}" >&2

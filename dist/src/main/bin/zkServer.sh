@@ -307,8 +307,9 @@ case $verb in
   status) status ;;
   print-classpath) echo "CLASSPATH=$CLASSPATH" ;;
   reload)
-    jvm_options
-    exec "$JAVA" "${JVM_OPTIONS[@]}" -XX:TieredStopAtLevel=1 -cp "$CLASSPATH" io.quorate.runtime.QuorateMain reload --config "$ZOOCFG"
+    client_options
+    add_cache "$ZOOKEEPER_PREFIX/lib" command
+    exec "$JAVA" "${JVM_OPTIONS[@]}" -cp "$CLASSPATH" io.quorate.runtime.QuorateMain reload --config "$ZOOCFG"
     ;;
   *)
     echo "Usage: $0 [--config <conf-dir>] {start|start-foreground|stop|version|restart|status|print-cmd}" >&2

@@ -10,7 +10,7 @@ import io.quorate.tree.Tree;
 public record MemoryLimit(long bytes) {
     public static final MemoryLimit NONE = new MemoryLimit(Long.MAX_VALUE);
 
-    /// The ends of the reserves, in 64ths of the limit above it.
+    /// The ends of the reserves, in 128ths of the limit above it.
     private static final int LAST_WRITE = 1;
 
     private static final int EMPTY_PARENTS = 2;
@@ -22,22 +22,20 @@ public record MemoryLimit(long bytes) {
     private static final int OUTGROWN = 8;
 
     /// The share of the limit that sessions may take, however large the rest of the tree is.
-    private static final int SESSION_SHARE = 8;
+    private static final int SESSION_SHARE = 16;
 
     /// The heap that a server needs for its caches and queues, however small its tree is.
     private static final long BASE_HEAP_BYTES = 32L << 20;
 
-    /// One third each for the tree, for a snapshot from the leader, and for reserves, clients and the collector.
-    private static final int HEAP_FACTOR = 3;
 
-    /// The default limit of a server with this heap.
+    /// The default limit of a server with this heap: two thirds of what is not the base.
     public static MemoryLimit forHeap(long heapBytes) {
-        return new MemoryLimit(Math.max(heapBytes / 16, (heapBytes - BASE_HEAP_BYTES) / HEAP_FACTOR));
+        return new MemoryLimit(Math.max(heapBytes / 16, (heapBytes - BASE_HEAP_BYTES) / 3 * 2));
     }
 
     /// The heap for which this limit is the default.
     public long heapBytes() {
-        return BASE_HEAP_BYTES + HEAP_FACTOR * bytes;
+        return BASE_HEAP_BYTES + bytes + bytes / 2;
     }
 
     /// The smallest limit that {@linkplain #leavesRoomFor leaves room} for a tree of this size.
@@ -57,8 +55,15 @@ public record MemoryLimit(long bytes) {
 
     /// The largest tree that fits into the heap of this limit at all: five sixths of what is not the base.
     public long capacityBytes() {
-        return bytes > Long.MAX_VALUE / 5 ? Long.MAX_VALUE : 5 * bytes / 2;
+        return bytes > Long.MAX_VALUE / 5 ? Long.MAX_VALUE : 5 * bytes / 4;
     }
+
+    /// What may stay in the heap of this limit beside a tree of this size: values that snapshots or clients still
+    /// need, after they have left the tree.
+    public long spareBytes(long treeBytes) {
+        return Math.max(bytes / 8, (capacityBytes() - treeBytes) / 3 * 2);
+    }
+
 
     /// Whether any write may take the tree from `before` to `after`. The last write crosses the limit, so that
     /// every server can tell from its size that the tree is full.
@@ -101,6 +106,6 @@ public record MemoryLimit(long bytes) {
 
     /// Subtracts first, so that a huge limit does not overflow.
     private long room(int reserve, long usedBytes) {
-        return Math.min(bytes - usedBytes, Long.MAX_VALUE / 2) + bytes / 64 * reserve;
+        return Math.min(bytes - usedBytes, Long.MAX_VALUE / 2) + bytes / 128 * reserve;
     }
 }

@@ -29,11 +29,15 @@ public record GuardSettings(
         return memoryLimitBytes > 0 && memoryLimitBytes == defaultMemoryLimitBytes;
     }
 
-    /// The largest tree that this server takes as an observer; `Long.MAX_VALUE` for any. A low configured limit does
-    /// not reduce it, as it says nothing about the heap.
-    public long observerCapacityBytes() {
+    /// Whether the heap holds a tree of this size beside any other that fits into it at all.
+    public boolean holdsSecondTree(long treeBytes) {
+        return defaultMemoryLimitBytes == 0 || treeBytes <= defaultMemoryLimitBytes / 8;
+    }
+
+    /// The limit that tells how large the heap is. A low configured limit says nothing about that.
+    public MemoryLimit heapLimit() {
         return memoryLimitBytes == 0
-                ? Long.MAX_VALUE
-                : new MemoryLimit(Math.max(memoryLimitBytes, defaultMemoryLimitBytes)).capacityBytes();
+                ? MemoryLimit.NONE
+                : new MemoryLimit(Math.max(memoryLimitBytes, defaultMemoryLimitBytes));
     }
 }

@@ -1,4 +1,6 @@
 package io.quorate.tree;
+import io.quorate.protocol.txn.Txn;
+import io.quorate.protocol.txn.LoggedTxn;
 
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
@@ -63,6 +65,12 @@ public final class MemoryCost {
         }
         long size = (long) bytes + ARRAY_HEADER_BYTES;
         return size <= REGION_BYTES ? REGION_BYTES / (REGION_BYTES / size) : 2 * Long.highestOneBit(size - 1);
+    }
+
+    /// About the most that a txn adds to the heap: twice its size, but a large value only once.
+    public static long addedBy(LoggedTxn logged) {
+        int bytes = logged.encoded().length;
+        return logged.txn() instanceof Txn.Multi ? 2L * bytes : ofArray(bytes) + Math.min(bytes, Znode.MAX_INLINE_BYTES);
     }
 
     /// The entry of a path in the index of ephemeral, container, TTL or quota znodes.

@@ -31,13 +31,9 @@ final class SnapshotBranch {
 
     private final byte[] scratch = new byte[1024];
 
-    private final @Nullable Znode otherRoot;
-    private long sharedBytes;
 
-    /// @param otherRoot the root of a tree whose arrays are used where they have the same content; null for none
     /// @param edit counts the added znodes and receives the root at the end; must already contain the sessions
-    SnapshotBranch(TreeEdit edit, TtlForms forms, @Nullable Znode otherRoot) {
-        this.otherRoot = otherRoot;
+    SnapshotBranch(TreeEdit edit, TtlForms forms) {
         this.edit = edit;
         this.forms = forms;
     }
@@ -48,8 +44,6 @@ final class SnapshotBranch {
         /// The {@linkplain Znode#packed packed} znode, without the children in `added`.
         private Object znode = new byte[0];
 
-        /// The children of the same znode in the other tree.
-        private Children otherChildren = Children.EMPTY;
 
         /// The packed children added since the znode was opened.
         private final List<Object> added = new ArrayList<>(0);
@@ -82,11 +76,6 @@ final class SnapshotBranch {
         StoredStat stat = image.stat();
         OwnerType ownerType = OwnerType.of(stat.ephemeralOwner(), forms, edit.sessions());
         Object znode = Znode.packed(image, acl, stat, ownerType, scratch);
-        Object other = counterpart(image, image.pathTo());
-        if (other != null) {
-            znode = Znode.sharing(znode, other);
-            sharedBytes += Znode.sharedBytes(znode, other);
-        }
         if (ownerType == OwnerType.NONE && !ZnodeDigest.isExempt(image)) {
             int dataBytes = Math.max(0, image.dataLength());
             int nameBytes = Znode.nameOfPacked(znode).length();
@@ -98,24 +87,12 @@ final class SnapshotBranch {
         } else {
             edit.register(image.pathText(), Znode.unpacked(znode));
         }
-        open(image, image.pathTo(), znode, other);
+        open(image, image.pathTo(), znode);
     }
 
-    /// The packed znode of the other tree for the next znode to be opened, whose path ends at `to`; null if none.
-    private @Nullable Object counterpart(EncodedZnode image, int to) {
-        if (depth == 0) {
-            return otherRoot;
-        }
-        Children others = last().otherChildren;
-        return others.isEmpty() ? null : others.packedChild(image.path(), image.pathFrom() + last().pathBytes + 1, to);
-    }
-
-    long sharedBytes() {
-        return sharedBytes;
-    }
 
     /// @param to the end of the znode's path within the path of `image`
-    private void open(EncodedZnode image, int to, Object znode, @Nullable Object other) {
+    private void open(EncodedZnode image, int to, Object znode) {
         int pathBytes = to - image.pathFrom();
         if (pathBytes > path.length) {
             path = Arrays.copyOf(path, 2 * pathBytes);
@@ -127,7 +104,6 @@ final class SnapshotBranch {
         OpenZnode next = levels.get(depth++);
         next.pathBytes = pathBytes;
         next.znode = znode;
-        next.otherChildren = other == null ? Children.EMPTY : Znode.childrenOfPacked(other);
     }
 
     private OpenZnode last() {
@@ -217,7 +193,7 @@ final class SnapshotBranch {
             Children others = znode.children().without(name);
             edit.onChildrenChanged(znode.children(), others);
             parent.znode = znode.withChildren(others).packed();
-            open(image, end, child.packed(), counterpart(image, end));
+            open(image, end, child.packed());
         }
     }
 

@@ -49,6 +49,8 @@ public final class Tree implements SnapshotSource {
     /// The prefetched znodes for upcoming reads. Not synchronized: a stale value is harmless.
     private @Nullable Lookahead lookahead;
 
+    private boolean isOutline;
+
     private record Precomputed(TxnHeader header, Txn txn, Applied applied) {
         /// Ignores the cxid, which does not affect the outcome.
         @SuppressWarnings("ReferenceEquality") // must be the same instance, not an equal txn
@@ -202,6 +204,20 @@ public final class Tree implements SnapshotSource {
         return edit.toTree(other);
     }
 
+    /// Returns a stand-in that takes little memory. It has this tree's zxid, digest, counts and sessions, but no
+    /// znodes other than the root and `/zookeeper` with its descendants. It must not be changed or saved.
+    public Tree outline() {
+        Znode system = seal().find("/zookeeper");
+        Znode top = root().withChildren(system == null ? Children.EMPTY : Children.EMPTY.with(system));
+        Tree outline = new Tree(zxid, top, indexes.outline(), digest, znodeCount, dataSize, znodeBytes);
+        outline.isOutline = true;
+        return outline;
+    }
+
+    public boolean isOutline() {
+        return isOutline;
+    }
+
     /// The text of `/zookeeper/config`; empty if there is none.
     public String configText() {
         Znode config = find(CONFIG);
@@ -353,12 +369,17 @@ public final class Tree implements SnapshotSource {
 
     @Override
     public Iterator<ZnodeImage> znodes() {
-        return ZnodeWalk.images(sealedRoot());
+        return ZnodeWalk.images(wholeRoot());
     }
 
     @Override
     public Iterator<ZnodeView> znodeViews() {
-        return new ZnodeWalk(sealedRoot());
+        return new ZnodeWalk(wholeRoot());
+    }
+
+    private Znode wholeRoot() {
+        Invariant.check(!isOutline, "the znodes of %s are not in memory", this);
+        return sealedRoot();
     }
 
     /// A walk takes long, and usually runs on another thread.

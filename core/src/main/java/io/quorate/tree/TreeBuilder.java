@@ -22,18 +22,7 @@ public final class TreeBuilder implements SnapshotSink {
     }
 
     public TreeBuilder(TtlForms forms) {
-        branch = new SnapshotBranch(edit, forms, null);
-    }
-
-    /// Builds a tree that shares its unchanged znodes with the sealed tree `other`, so that both together take little
-    /// more memory than one.
-    public TreeBuilder(TtlForms forms, Tree other) {
-        branch = new SnapshotBranch(edit, forms, other.sealedRoot());
-    }
-
-    /// The {@linkplain MemoryCost logical size} of what the added znodes share with the other tree.
-    public long sharedBytes() {
-        return branch.sharedBytes();
+        branch = new SnapshotBranch(edit, forms);
     }
 
     @Override

@@ -16,4 +16,20 @@ record TreeIndexes(
         int ephemeralCount,
         long transientBytes,
         long ttlsCreated,
-        long ttlsDeleted) {}
+        long ttlsDeleted) {
+    /// Without the parts that grow with the znodes.
+    TreeIndexes outline() {
+        return new TreeIndexes(
+                sessions,
+                OrderedMap.empty(),
+                OrderedMap.empty(),
+                OrderedMap.empty(),
+                quotas,
+                Tree.initial().indexes().acls(),
+                pastDigests,
+                ephemeralCount,
+                transientBytes,
+                ttlsCreated,
+                ttlsDeleted);
+    }
+}

@@ -74,32 +74,6 @@ public final class Znode {
         return acl == Acl.OPEN && largeData == null ? record : new Znode(Children.EMPTY, record, largeData, acl);
     }
 
-    /// Returns the childless znode `packed` with the arrays of `other`, as far as they have the same content.
-    @SuppressWarnings("ReferenceEquality") // unchanged if no array is replaced
-    static Object sharing(Object packed, Object other) {
-        byte[] record = Arrays.equals(recordOf(packed), recordOf(other)) ? recordOf(other) : recordOf(packed);
-        if (!(packed instanceof Znode znode)) {
-            return record;
-        }
-        byte[] largeData = other instanceof Znode twin && Arrays.equals(znode.largeData, twin.largeData)
-                ? twin.largeData
-                : znode.largeData;
-        return record == znode.record && largeData == znode.largeData
-                ? znode
-                : new Znode(Children.EMPTY, record, largeData, znode.acl);
-    }
-
-    /// The {@linkplain MemoryCost logical size} of the arrays that two packed znodes have in common.
-    @SuppressWarnings("ReferenceEquality") // equal arrays take memory twice
-    static long sharedBytes(Object packed, Object other) {
-        long bytes = recordOf(packed) == recordOf(other) ? recordOf(packed).length : 0;
-        return packed instanceof Znode znode
-                        && other instanceof Znode twin
-                        && znode.largeData != null
-                        && znode.largeData == twin.largeData
-                ? bytes + MemoryCost.ofArray(znode.largeData.length)
-                : bytes;
-    }
 
     /// Returns the {@link #digest} of a packed znode.
     static long digestOfPacked(Object packed) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The limit for the tree. Server 3 leads, and clients use a follower.
 final class MemoryLimitTest {
-    private static final long LIMIT = 256 << 10;
+    private static final long LIMIT = 512 << 10;
     private static final int PERSISTENT = 0;
     private static final int EPHEMERAL = 1;
     private static final int CONTAINER = 4;
@@ -88,7 +88,7 @@ final class MemoryLimitTest {
         fill(client, 2000, PERSISTENT);
 
         assertThat(ensemble.status(1).memory().full()).isTrue();
-        assertThat(ensemble.status(1).memory().usedBytes()).isBetween(LIMIT, LIMIT + LIMIT / 64);
+        assertThat(ensemble.status(1).memory().usedBytes()).isBetween(LIMIT, LIMIT + LIMIT / 128);
         assertThat(ensemble.errorOf(client, set("/n1", 5000))).isEqualTo(BAD_ARGUMENTS);
         assertThat(ensemble.errorOf(client, set("/n1", 2000))).isEqualTo(OK);
         assertThat(ensemble.status(3).memory().refusedWrites()).isEqualTo(2);
@@ -109,7 +109,7 @@ final class MemoryLimitTest {
         fill(client, 2000, PERSISTENT);
 
         assertThat(ensemble.status(1).memory().limitingServer()).isEqualTo(new ServerId(2));
-        assertThat(ensemble.status(1).memory().usedBytes()).isBetween(LIMIT, LIMIT + LIMIT / 64);
+        assertThat(ensemble.status(1).memory().usedBytes()).isBetween(LIMIT, LIMIT + LIMIT / 128);
     }
 
     @Test
@@ -156,7 +156,7 @@ final class MemoryLimitTest {
 
         restart(heapFor(3 * LIMIT), 1, 2, 3);
         fill(connect(1), 2000, PERSISTENT);
-        assertThat(ensemble.tree(1).memoryBytes()).isBetween(3 * LIMIT, 3 * LIMIT + 3 * LIMIT / 64);
+        assertThat(ensemble.tree(1).memoryBytes()).isBetween(3 * LIMIT, 3 * LIMIT + 3 * LIMIT / 128);
     }
 
     @Test
@@ -257,7 +257,7 @@ final class MemoryLimitTest {
         }
 
         assertThat(fill(client, 100, EPHEMERAL)).isEqualTo(2);
-        assertThat(ensemble.tree(1).memoryBytes()).isLessThan(LIMIT + LIMIT / 4);
+        assertThat(ensemble.tree(1).memoryBytes()).isLessThan(LIMIT + LIMIT / 8);
     }
 
     @Test
@@ -291,7 +291,8 @@ final class MemoryLimitTest {
         List.of(3, 4, 5).forEach(five::start);
         five.await(() -> five.serves(5), 20);
         TestClient client = five.connectedClient("client", 5);
-        five.call(client, create("/large", 200_000, PERSISTENT));
+        five.call(client, create("/large", 120_000, PERSISTENT));
+        five.call(client, create("/rest", 240_000, PERSISTENT));
         for (long id = 1; id <= 2; id++) {
             long learner = id;
             five.onEffect = (_, effect) -> {
@@ -302,7 +303,7 @@ final class MemoryLimitTest {
             five.start(learner);
             five.await(() -> five.stuckDisks.contains(learner), 5);
             assertThat(five.reports(Effect.Warning.class)).isEmpty();
-            five.call(client, set("/large", 200_000));
+            five.call(client, set("/large", 120_000));
         }
         five.await(() -> !five.reports(Effect.Warning.class).isEmpty(), 2);
 
@@ -322,7 +323,7 @@ final class MemoryLimitTest {
 
         assertThat(last.expired).isZero();
         assertThat(ensemble.closeReasons).containsExactly(DisconnectReason.MEMORY);
-        assertThat(ensemble.tree(1).memoryBytes()).isBetween(LIMIT, LIMIT + LIMIT / 4 + 2048);
+        assertThat(ensemble.tree(1).memoryBytes()).isBetween(LIMIT, LIMIT + LIMIT / 8 + 2048);
         old.disconnect();
         ensemble.connect(old, 2);
         assertThat(ensemble.errorOf(old, create("/lock", 10, EPHEMERAL))).isEqualTo(OK);
@@ -331,12 +332,12 @@ final class MemoryLimitTest {
     @Test
     void theLeaderEndsTheSessionsThatItsFollowerDidNotRefuse() {
         start(LIMIT);
-        for (int i = 0; i < 300; i++) {
+        for (int i = 0; i < 600; i++) {
             ensemble.connectingClient(1, SessionId.NONE, 40_000);
         }
         ensemble.run(2000);
 
-        assertThat(ensemble.tree(1).memoryBytes()).isBetween(LIMIT, LIMIT + LIMIT / 4 + 2048);
+        assertThat(ensemble.tree(1).memoryBytes()).isBetween(LIMIT, LIMIT + LIMIT / 8 + 2048);
         assertThat(ensemble.clients)
                 .filteredOn(TestClient::isConnected)
                 .hasSize(ensemble.tree(1).sessionCount());
@@ -351,7 +352,7 @@ final class MemoryLimitTest {
             flood.disconnect();
         }
 
-        assertThat(ensemble.tree(1).sessionBytes()).isLessThan(LIMIT / 4);
+        assertThat(ensemble.tree(1).sessionBytes()).isLessThan(LIMIT / 8);
         connect(2);
         ensemble.run(45_000);
         connect(1);

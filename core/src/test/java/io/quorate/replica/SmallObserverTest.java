@@ -9,9 +9,9 @@ import io.quorate.zab.quorum.TestConfigs;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Three voters, and the observer 4 with the heap for a limit of 100,000 bytes.
+/// Three voters, and the observer 4 with the heap for a limit of 200,000 bytes.
 final class SmallObserverTest {
-    private static final long LIMIT = 100_000;
+    private static final long LIMIT = 200_000;
 
     private final TestEnsemble ensemble = new TestEnsemble(TestConfigs.withObservers(3, 1), 1);
 
@@ -28,7 +28,7 @@ final class SmallObserverTest {
         return start(new GuardSettings(true, 100 * LIMIT, 100 * LIMIT), new GuardSettings(true, LIMIT, LIMIT));
     }
 
-    /// Each znode takes a tenth of the observer's limit.
+    /// Each znode takes a 20th of the observer's limit.
     private void create(TestClient client, int from, int to) {
         for (int i = from; i < to; i++) {
             var create = Requests.create("/n" + i, new byte[9900], 0);
@@ -53,7 +53,7 @@ final class SmallObserverTest {
 
         assertThat(ensemble.serves(4)).isFalse();
         assertThat(ofObserver.hasLostConnection()).isTrue();
-        assertThat(ensemble.status(4).memory().excessiveBytes()).isGreaterThan(LIMIT * 5 / 2);
+        assertThat(ensemble.status(4).memory().excessiveBytes()).isGreaterThan(LIMIT * 5 / 4);
         for (int i = 5; i < 40; i++) {
             ensemble.call(client, new Request.Delete("/n" + i, -1));
         }

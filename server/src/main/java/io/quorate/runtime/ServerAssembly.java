@@ -158,6 +158,7 @@ record ServerAssembly(
                 saslExchanges(inbox, audit, credentials),
                 peers,
                 storage,
+                snapshots.memory(),
                 loops::blockReplicaLoop,
                 stats,
                 replicaMetrics,
@@ -165,6 +166,7 @@ record ServerAssembly(
         ReplicaLoop loop =
                 new ReplicaLoop(replica, loops.replicaLoop(), inbox, effects, stats, replicaMetrics, fatalErrors);
         stats.attach(loop);
+        snapshots.memory().onRoom(loop::wake);
         stats.setRejoinWord(new RejoinCalls(stats, audit)::answer);
         if (peers != null) {
             stats.attach(peers.quorum());

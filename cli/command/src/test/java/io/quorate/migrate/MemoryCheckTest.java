@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A server of ZooKeeper 3.9 with 114 MB of data.
 final class MemoryCheckTest {
-    private static final String SMALL_HEAP = "os.memory.max=256MB\n";
+    private static final String SMALL_HEAP = "os.memory.max=128MB\n";
 
     @TempDir
     Path directory;
@@ -42,10 +42,10 @@ final class MemoryCheckTest {
     @Test
     void tooSmallAHeapIsAnErrorUntilTheNewServerHasTheNamedOne() throws Exception {
         assertThat(found(SMALL_HEAP, "", OptionalLong.empty()))
-                .startsWith("ERROR server 1 (127.0.0.1:21811) Its heap would be 256 MB")
-                .contains("Set ZK_SERVER_HEAP=466 ");
-        assertThat(found(SMALL_HEAP, "", OptionalLong.of(466L << 20))).isEqualTo("Nothing is wrong.");
-        Files.writeString(directory.resolve("zookeeper-env.sh"), "ZK_SERVER_HEAP=466\n");
+                .startsWith("ERROR server 1 (127.0.0.1:21811) Its heap would be 128 MB")
+                .contains("Set ZK_SERVER_HEAP=249 ");
+        assertThat(found(SMALL_HEAP, "", OptionalLong.of(249L << 20))).isEqualTo("Nothing is wrong.");
+        Files.writeString(directory.resolve("zookeeper-env.sh"), "ZK_SERVER_HEAP=249\n");
         assertThat(found(SMALL_HEAP, "", OptionalLong.empty())).isEqualTo("Nothing is wrong.");
     }
 
@@ -61,6 +61,6 @@ final class MemoryCheckTest {
 
     @Test
     void theHeapIsNamedIfTheServerDoesNotReportItsOwn() throws Exception {
-        assertThat(found("", "", OptionalLong.empty())).contains("Its heap is unknown", "needs a heap of 466 MB");
+        assertThat(found("", "", OptionalLong.empty())).contains("Its heap is unknown", "needs a heap of 249 MB");
     }
 }

@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 /// Above that, the heaviest clients get no more, and the others continue in a reserve. At the end of the reserve,
 /// the heaviest clients are disconnected.
 final class ClientMemory {
-    private static final int SHARE = 6;
-    private static final int RESERVE_SHARE = 12;
+    private static final int SHARE = 12;
+    private static final int RESERVE_SHARE = 24;
     private static final long RESCAN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final TreeMemory memory;

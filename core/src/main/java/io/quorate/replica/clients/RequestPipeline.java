@@ -393,8 +393,8 @@ public final class RequestPipeline {
         }
     }
 
-    /// A snapshot has replaced the history.
-    public void onSnapshotReceived() {
+    /// The next tree does not follow from the last one by known txns.
+    public void onTreeReplaced() {
         if (hold != null) {
             hold.missedTxns().markIncomplete();
         }

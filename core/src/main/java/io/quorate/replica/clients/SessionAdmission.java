@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// create sessions and abandon them, so that other addresses still get theirs.
 final class SessionAdmission {
     /// The abandoned sessions of one address may take this share of the limit.
-    private static final int ADDRESS_SHARE = 64;
+    private static final int ADDRESS_SHARE = 128;
 
     private static final int MIN_PER_ADDRESS = 16;
 

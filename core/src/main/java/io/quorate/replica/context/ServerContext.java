@@ -1,5 +1,6 @@
 package io.quorate.replica.context;
 
+import io.quorate.replica.history.SnapshotSchedule;
 import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
 import io.quorate.replica.LinkId;
@@ -49,6 +50,7 @@ public final class ServerContext {
     private final PeerSoftware software;
     private final PeerReports reports;
     private final TreeMemory memory;
+    private final SnapshotSchedule snapshots;
     private final Standing standing;
     private final Oracle oracle;
     private final DiskWatchdog disk;
@@ -88,6 +90,12 @@ public final class ServerContext {
         reports = new PeerReports(settings, recovered, membership, outbox);
         oracle = new Oracle(settings.self(), membership, clock, outbox);
         memory = new TreeMemory(settings, history, membership, reports, clock);
+        snapshots = new SnapshotSchedule(
+                settings.snapshots(),
+                recovered.tree().zxid(),
+                recovered.tree().znodeCount(),
+                recovered.replayedTxns(),
+                new SplittableRandom(settings.seed()));
         localSessions = new LocalSessions(settings.tickMillis());
         standing = new Standing(
                 settings, recovered, history, membership, reports, oracle, localSessions, election, clock, outbox);
@@ -158,6 +166,10 @@ public final class ServerContext {
 
     public TreeMemory memory() {
         return memory;
+    }
+
+    public SnapshotSchedule snapshots() {
+        return snapshots;
     }
 
     public PeerReports reports() {

@@ -1,5 +1,6 @@
 package io.quorate.replica.history;
 
+import io.quorate.tree.MemoryCost;
 import io.quorate.model.Invariant;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.Holding;
@@ -49,6 +50,7 @@ public final class History {
     private Zxid lastMove;
 
     private long loggedBytes;
+    private long addedBytes;
     private long unflushedBytes;
     private long acceptedEpoch;
     private long currentEpoch;
@@ -140,6 +142,11 @@ public final class History {
         return loggedBytes;
     }
 
+    /// An upper estimate of the memory that those txns have added to the trees.
+    public long addedBytes() {
+        return addedBytes;
+    }
+
     public Zxid durable() {
         return durable;
     }
@@ -204,6 +211,7 @@ public final class History {
         lastLogged = txn.zxid();
         lastWrite.onLogged(txn);
         loggedBytes += txn.encoded().length;
+        addedBytes += MemoryCost.addedBy(txn);
         unflushed.addLast(txn);
         unflushedBytes += txn.encoded().length;
         outbox.emit(new Effect.Append(txn));
@@ -219,6 +227,26 @@ public final class History {
                 current);
         pendingCommands++;
         outbox.emit(new Effect.SaveEpochs(accepted, current));
+    }
+
+    /// Frees the memory of the tree for one that is about to be received or loaded. The files stay. Until that tree
+    /// has arrived, or the old one has been {@linkplain #reload reloaded}, only its {@link Tree#outline} is left.
+    public void unload() {
+        Invariant.check(pending.isEmpty(), "the tree is needed for the txns up to %s", lastLogged);
+        var _ = holding();
+        draft.close();
+        tail = null;
+        tree = tree.outline();
+    }
+
+    /// Loads the tree from the files again, as a truncation does.
+    public void reload() {
+        truncate(lastLogged);
+    }
+
+    /// Whether a truncation after `end` must load the tree from the files.
+    public boolean needsFilesFor(Zxid end) {
+        return stateAt(end) == null;
     }
 
     /// Truncates the log after `end`. Nothing may be appended until the command has completed.
@@ -332,7 +360,8 @@ public final class History {
         durable = lastLogged;
     }
 
-    public void onTruncationRefused() {
+    public void onTruncationRefused(Zxid end) {
+        Invariant.check(!tree.isOutline() || !end.equals(lastLogged), "the files do not lead to %s any more", tree);
         completions++;
         pendingRewrites--;
         pendingCommands--;
@@ -402,6 +431,8 @@ public final class History {
         Invariant.check(
                 pending.stream().allMatch(entry -> entry.applied() == null),
                 "the configuration node must not change while prepared txns are pending");
-        tree = tree.withConfig(text, version, wallMillis);
+        if (!tree.isOutline()) {
+            tree = tree.withConfig(text, version, wallMillis);
+        }
     }
 }

@@ -81,6 +81,10 @@ public final class SnapshotSchedule {
         return true;
     }
 
+    public boolean isInProgress() {
+        return inProgress;
+    }
+
     public void onSnapshotTaken(long nowNanos) {
         inProgress = false;
         pause.start(nowNanos, PAUSE_FACTOR * (nowNanos - startedAtNanos));

@@ -68,7 +68,7 @@ public final class TreeMemory {
         self = settings.self();
         own = new OwnMemoryLimit(settings.guards(), self, reports.savedMemoryLimits(), history.tree());
         reports.setMemoryLimit(own.bytes());
-        capacityBytes = settings.guards().observerCapacityBytes();
+        capacityBytes = settings.guards().heapLimit().capacityBytes();
         this.history = history;
         this.membership = membership;
         this.reports = reports;
@@ -80,7 +80,7 @@ public final class TreeMemory {
         own = new OwnMemoryLimit(guards, self, Map.of(), history.tree());
         own.review(history.tree(), isBroadcasting);
         reports.setMemoryLimit(own.bytes());
-        capacityBytes = guards.observerCapacityBytes();
+        capacityBytes = guards.heapLimit().capacityBytes();
         findSmallestLimit();
     }
 
@@ -154,8 +154,7 @@ public final class TreeMemory {
     ///
     /// @return the reason, for the log
     public Sentence onTooLarge(long treeBytes) {
-        // A smaller tree may not fit beside the one that it replaces.
-        excessiveBytes = Math.max(treeBytes, history.tree().memoryBytes());
+        excessiveBytes = treeBytes;
         failedAttempts++;
         return Sentence.of("the heap of this observer is too small for a tree of %d bytes", excessiveBytes);
     }
@@ -171,7 +170,7 @@ public final class TreeMemory {
     public void onWriteRefused() {
         refusedWrites++;
         lastRefusalNanos = clock.nowNanos();
-        fullAboveBytes = Math.min(history.tree().memoryBytes(), limit.bytes()) - limit.bytes() / 64;
+        fullAboveBytes = Math.min(history.tree().memoryBytes(), limit.bytes()) - limit.bytes() / 128;
     }
 
     /// Follows the size of the tree, to know since when it has been growing.

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// | the leader's epoch is outdated, or its zxids are unreadable | {@link Connecting} |
 /// | the log cannot or must not be truncated, or too many txns arrive meanwhile | `Truncating` |
 /// | a packet does not fit the phase, the log or the tree | `FollowerPhase`, `ReceivedProposals`, `DigestCheck` |
+/// | it needs the memory of a tree that is being written | `FollowerPhase` |
 /// | an observer's heap cannot hold the tree | `LoggingPhase`, `ReceivingHistory` |
 /// | its disk has stalled (observer: and is far behind), or a deferred snapshot is due | {@link Replicating#onTick} |
 /// | the leader hands over | {@link #advance} |

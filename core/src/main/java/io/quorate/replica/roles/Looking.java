@@ -268,6 +268,10 @@ public final class Looking implements Role {
         if (!history.isIdle() || electionDelay.isRunning(clock.nowNanos())) {
             return false;
         }
+        if (history.tree().isOutline()) {
+            history.reload();
+            return false;
+        }
         history.applyWholeLog(pipeline::onAppliedUncommitted);
         Zxid last = history.lastLogged();
         if (last.epoch() > history.currentEpoch()) {

@@ -71,12 +71,7 @@ public final class Replica {
         membership = context.membership();
         clock = context.clock();
         outbox = context.outbox();
-        snapshotSchedule = new SnapshotSchedule(
-                settings.snapshots(),
-                recovered.tree().zxid(),
-                recovered.tree().znodeCount(),
-                recovered.replayedTxns(),
-                new SplittableRandom(settings.seed()));
+        snapshotSchedule = context.snapshots();
         pipeline = new RequestPipeline(context);
         announceState = context.election().notifier()::announceStateTo;
         role = new Looking(context, pipeline);
@@ -206,7 +201,7 @@ public final class Replica {
                 history.onTruncated(tree, recent);
                 pipeline.onTruncated(tree.zxid());
             }
-            case Event.TruncationRefused ignored -> history.onTruncationRefused();
+            case Event.TruncationRefused(var zxid) -> history.onTruncationRefused(zxid);
             case Event.SnapshotInstalled(var zxid) -> {
                 history.onSnapshotInstalled(zxid);
                 snapshotSchedule.onSnapshotInstalled(zxid);

@@ -49,7 +49,7 @@ public final class LearnerSynchronizer {
         this.learners = learners;
         this.onCaughtUp = onCaughtUp;
         this.retry = retry;
-        unfinished = new UnfinishedSnapshots(history, settings.guards().memoryLimitBytes());
+        unfinished = new UnfinishedSnapshots(history, settings.guards().heapLimit());
         throttler = new LearnerSyncThrottler(settings.peers().syncs(), settings.maxMissedTxnBytes(), learners.all());
     }
 
@@ -222,7 +222,7 @@ public final class LearnerSynchronizer {
         unfinished.expire(learners.all(), clock.nowNanos());
         Learner evicted = unfinished.evictIfTooLarge(learners.all());
         if (evicted != null) {
-            outbox.warn("Closed the link to server %s: its snapshot does not fit into memory beside another one"
+            outbox.warn("Closed the link to server %s: too much has changed since its snapshot began to keep that in memory"
                     .formatted(evicted.server()));
             learners.drop(evicted);
         }

@@ -1,5 +1,6 @@
 package io.quorate.replica.synchronization;
 
+import io.quorate.operation.MemoryLimit;
 import io.quorate.model.Zxid;
 import io.quorate.replica.history.History;
 import io.quorate.tree.Tree;
@@ -22,8 +23,8 @@ final class UnfinishedSnapshots {
 
     private static final int MAX_TRANSFERS = 16;
 
-    /// @param loggedBytes {@link History#loggedBytes} when `tree` was current
-    private record Transfer(Learner learner, Tree tree, long loggedBytes, long connectedAtNanos) {
+    /// @param addedBytes {@link History#addedBytes} when `tree` was current
+    private record Transfer(Learner learner, Tree tree, long addedBytes, long connectedAtNanos) {
         boolean isTo(Learner other) {
             return Objects.equals(learner.server(), other.server());
         }
@@ -32,23 +33,22 @@ final class UnfinishedSnapshots {
     private final List<Transfer> transfers = new ArrayList<>();
 
     private final History history;
-    private final long maxBytes;
+    private final MemoryLimit heap;
 
-    /// @param memoryLimitBytes this server's limit, which leaves room for one more tree; 0 for none
-    UnfinishedSnapshots(History history, long memoryLimitBytes) {
+    UnfinishedSnapshots(History history, MemoryLimit heap) {
         this.history = history;
-        maxBytes = memoryLimitBytes == 0 ? Long.MAX_VALUE : 2 * Math.min(memoryLimitBytes, Long.MAX_VALUE / 2);
+        this.heap = heap;
     }
 
     void add(Learner learner, Tree tree, long nowNanos) {
-        long loggedBytes = transfers.stream()
+        long addedBytes = transfers.stream()
                 .filter(transfer -> transfer.tree.zxid().equals(tree.zxid()))
-                .mapToLong(Transfer::loggedBytes)
+                .mapToLong(Transfer::addedBytes)
                 .min()
-                .orElse(history.loggedBytes());
+                .orElse(history.addedBytes());
         transfers.removeIf(transfer -> transfer.isTo(learner));
         if (transfers.size() < MAX_TRANSFERS) {
-            transfers.add(new Transfer(learner, tree, loggedBytes, nowNanos));
+            transfers.add(new Transfer(learner, tree, addedBytes, nowNanos));
         }
     }
 
@@ -69,25 +69,25 @@ final class UnfinishedSnapshots {
             return;
         }
         transfers.replaceAll(transfer -> connected.contains(transfer.learner)
-                ? new Transfer(transfer.learner, transfer.tree, transfer.loggedBytes, nowNanos)
+                ? new Transfer(transfer.learner, transfer.tree, transfer.addedBytes, nowNanos)
                 : transfer);
         transfers.removeIf(transfer -> transfer.learner.isAtLeast(Learner.Stage.SYNCHRONIZED)
                 || nowNanos - transfer.connectedAtNanos > RETENTION_NANOS);
     }
 
     /// Gives up one transfer if the trees no longer fit into memory: an interrupted one, or else the latest, with
-    /// observers before voters. The last one always stays, so that the learners finish one after the other.
+    /// observers before voters.
     ///
     /// @return the learner whose link must be closed, or null
     @Nullable
     Learner evictIfTooLarge(Collection<Learner> connected) {
-        if (transfers.size() < 2) {
+        if (transfers.isEmpty()) {
             return null;
         }
         Map<Zxid, Long> retained = new HashMap<>();
         transfers.forEach(transfer -> retained.put(transfer.tree.zxid(), retainedBytes(transfer)));
         long bytes = retained.values().stream().mapToLong(Long::longValue).sum();
-        if (retained.size() < 2 || history.tree().memoryBytes() + bytes <= maxBytes) {
+        if (bytes <= heap.spareBytes(history.tree().memoryBytes())) {
             return null;
         }
         Transfer evicted = Collections.min(
@@ -98,10 +98,10 @@ final class UnfinishedSnapshots {
         return connected.contains(evicted.learner) ? evicted.learner : null;
     }
 
-    /// An upper estimate of what the tree no longer shares with the current one. A txn adds at most about twice its
-    /// size, and whatever has not made the tree larger has replaced something.
+    /// An upper estimate of what the tree no longer shares with the current one. Whatever a txn has added, and
+    /// has not made the tree larger has replaced something.
     private long retainedBytes(Transfer transfer) {
-        long addedBytes = 2 * (history.loggedBytes() - transfer.loggedBytes);
+        long addedBytes = history.addedBytes() - transfer.addedBytes;
         long grownBytes = history.tree().memoryBytes() - transfer.tree.memoryBytes();
         return Math.clamp(addedBytes - grownBytes, 0, transfer.tree.memoryBytes());
     }

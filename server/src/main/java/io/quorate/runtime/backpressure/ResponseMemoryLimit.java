@@ -14,9 +14,9 @@ public final class ResponseMemoryLimit implements ResponseMemory {
     /// block the others until they are closed.
     private static final long MAX_STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private final long limitBytes;
     private final LongSupplier nanoClock;
     private LongSupplier unread = () -> 0;
+    private LongSupplier limit = () -> Long.MAX_VALUE;
     private long inTransitBytes;
     private long inTransitSinceNanos;
 
@@ -25,18 +25,18 @@ public final class ResponseMemoryLimit implements ResponseMemory {
 
     private long lastProgressNanos;
 
-    public ResponseMemoryLimit(long limitBytes) {
-        this(limitBytes, System::nanoTime);
+    public ResponseMemoryLimit() {
+        this(System::nanoTime);
     }
 
-    ResponseMemoryLimit(long limitBytes, LongSupplier nanoClock) {
-        this.limitBytes = limitBytes;
+    ResponseMemoryLimit(LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
     }
 
-    /// Sets the source of the total unread bytes of all clients. Call it before the replica starts.
-    public void setUnreadBytes(LongSupplier bytes) {
-        unread = bytes;
+    /// Sets the sources of the total unread bytes of all clients, and of their limit. Call it before the replica starts.
+    public void watch(LongSupplier unreadBytes, LongSupplier limitBytes) {
+        unread = unreadBytes;
+        limit = limitBytes;
     }
 
     @Override
@@ -46,7 +46,7 @@ public final class ResponseMemoryLimit implements ResponseMemory {
             inTransitBytes = 0;
         }
         long bytes = inTransitBytes + unread.getAsLong();
-        if (bytes < limitBytes) {
+        if (bytes < limit.getAsLong()) {
             minUnreadBytes = Long.MAX_VALUE;
             return true;
         }

@@ -31,7 +31,7 @@ record ServiceSection(ConfigValues values) {
                 values.number("multiRead.maxOps"),
                 responseBytes <= 0 ? Long.MAX_VALUE : responseBytes,
                 (int) values.longNumber("jute.maxbuffer", ReadSettings.USUAL_REQUEST_BYTES, "a number of bytes"),
-                new ResponseMemoryLimit(heapBytes / 8));
+                new ResponseMemoryLimit());
     }
 
     private Audit audit() throws InvalidConfigException {

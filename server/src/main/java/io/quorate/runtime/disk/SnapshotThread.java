@@ -1,5 +1,6 @@
 package io.quorate.runtime.disk;
 
+import io.quorate.runtime.backpressure.SnapshotMemory;
 import io.quorate.admin.conditions.DiskCondition;
 import io.quorate.admin.conditions.DiskCondition.Housekeeping;
 import io.quorate.metrics.Measurements;
@@ -40,6 +41,7 @@ public final class SnapshotThread {
     private final DiskCondition condition;
     private final FatalErrorHandler fatalErrors;
     private final ScheduledExecutorService executor;
+    private final SnapshotMemory memory = new SnapshotMemory();
     private @Nullable Future<?> purgeTask;
 
     public SnapshotThread(
@@ -97,6 +99,10 @@ public final class SnapshotThread {
         }
     }
 
+    public SnapshotMemory memory() {
+        return memory;
+    }
+
     void take(Tree tree) {
         try {
             executor.execute(() -> fatalErrors.runGuarded("snapshot", FailureKind.SNAPSHOT, () -> write(tree)));
@@ -107,10 +113,12 @@ public final class SnapshotThread {
     }
 
     private void write(Tree tree) {
+        memory.begin(tree);
         attempt(
                 Housekeeping.SNAPSHOT,
                 "The log grows and a restart takes longer until a snapshot succeeds",
                 () -> writeFile(directory, tree, measurements));
+        memory.end();
         done.accept(new Event.SnapshotTaken(tree.zxid()));
     }
 
@@ -136,7 +144,13 @@ public final class SnapshotThread {
         awaitLogged(tree);
         return call(() -> {
             long began = System.nanoTime();
-            SnapshotExport export = directory.export(tree);
+            SnapshotExport export;
+            memory.begin(tree);
+            try {
+                export = directory.export(tree);
+            } finally {
+                memory.end();
+            }
             condition.succeeded(Housekeeping.SNAPSHOT);
             recordSnapshot(tree, began, measurements);
             return export;

@@ -1,5 +1,8 @@
 package io.quorate.runtime.http;
 
+import io.quorate.runtime.configuration.ConfiguredGuards;
+import io.quorate.operation.MemoryLimit;
+import io.quorate.tree.BoundedTreeBuilder;
 import io.quorate.admin.Fields;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
@@ -197,17 +200,32 @@ public final class SnapshotEndpoints {
         }
     }
 
+    private static CommandRejectedException tooLarge(long bothBytes) {
+        return new CommandRejectedException(
+                500,
+                ("The heap of this server cannot hold the snapshot beside the current tree, so nothing was changed."
+                                + " Restart the server with ZK_SERVER_HEAP=%d, or delete znodes first.")
+                        .formatted(Math.ceilDiv(new MemoryLimit(bothBytes).heapBytes(), 1 << 20)));
+    }
+
     private Upload read(InputStream body, boolean forced) throws CommandRejectedException {
-        TreeBuilder builder = new TreeBuilder(config.znodes().ttlForms());
+        long ownBytes = stats.appliedTree().memoryBytes();
+        MemoryLimit heap = ConfiguredGuards.of(stats.config()).heapLimit();
+        var builder = new BoundedTreeBuilder(
+                config.znodes().ttlForms(), Math.max(heap.capacityBytes() - ownBytes, heap.spareBytes(ownBytes)));
         try {
             MessageDigest checksum = MessageDigest.getInstance("SHA-256");
             Zxid zxid = SnapshotFile.read(
                     new DigestInputStream(body, checksum), config.storage().maxRecordBytes(), builder);
+            Tree tree = builder.build(zxid);
+            if (tree == null) {
+                throw tooLarge(ownBytes + builder.treeBytes());
+            }
             RestoreMarker marker = new RestoreMarker(
                     HexFormat.of().formatHex(checksum.digest()),
                     config.membership().self(),
                     System.currentTimeMillis());
-            return new Upload(marker.addTo(builder.build(zxid)), marker, forced);
+            return new Upload(marker.addTo(tree), marker, forced);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java has SHA-256", e);
         } catch (IOException | MalformedException e) {

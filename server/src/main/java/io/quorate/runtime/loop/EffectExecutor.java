@@ -1,5 +1,8 @@
 package io.quorate.runtime.loop;
 
+import io.quorate.tree.MemoryCost;
+import io.quorate.operation.MemoryLimit;
+import io.quorate.runtime.backpressure.SnapshotMemory;
 import io.quorate.model.Invariant;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
@@ -23,6 +26,8 @@ public final class EffectExecutor {
     private final SaslExchanges sasl;
     private final @Nullable Peers peers;
     private final StorageThread storage;
+    private final SnapshotMemory snapshots;
+    private final MemoryLimit heap = MemoryLimit.forHeap(Runtime.getRuntime().maxMemory());
     private final Executor inlineFlushes;
     private final LiveServerStats stats;
     private final ReplicaMetrics metrics;
@@ -44,6 +49,7 @@ public final class EffectExecutor {
             SaslExchanges sasl,
             @Nullable Peers peers,
             StorageThread storage,
+            SnapshotMemory snapshots,
             Executor inlineFlushes,
             LiveServerStats stats,
             ReplicaMetrics metrics,
@@ -53,6 +59,7 @@ public final class EffectExecutor {
         this.sasl = sasl;
         this.peers = peers;
         this.storage = storage;
+        this.snapshots = snapshots;
         this.inlineFlushes = inlineFlushes;
         this.stats = stats;
         this.metrics = metrics;
@@ -61,7 +68,7 @@ public final class EffectExecutor {
 
     /// Whether the disk keeps up.
     boolean hasRoom() {
-        return storage.hasRoom();
+        return storage.hasRoom() && snapshots.retainedBytes() <= heap.spareBytes(treeBytes);
     }
 
     /// The latest time at which {@link #execute(List, long, boolean)} must be called again, even without new effects.
@@ -86,9 +93,13 @@ public final class EffectExecutor {
         }
         metrics.endBatch();
         turnover += Math.max(0, treeBytes - nextTreeBytes);
-        treeBytes = nextTreeBytes;
+        if (treeBytes != nextTreeBytes) {
+            treeBytes = nextTreeBytes;
+            clients.outputMemory().setSpareBytes(heap.spareBytes(treeBytes));
+        }
         if (turnover > 0) {
             clients.outputMemory().addTurnover(turnover);
+            snapshots.addTurnover(turnover);
             turnover = 0;
         }
         if (mayFlushInline) {
@@ -100,7 +111,7 @@ public final class EffectExecutor {
         if (peers != null) {
             // Peers first: they work on their packets while the replies are written.
             peers.quorum().flush();
-            peers.quorum().pauseReading(!storage.hasRoom());
+            peers.quorum().pauseReading(!hasRoom());
         }
         clients.flush();
     }
@@ -116,7 +127,7 @@ public final class EffectExecutor {
 
     private void execute(Effect.Append append) {
         LoggedTxn txn = append.txn();
-        turnover += txn.encoded().length;
+        turnover += MemoryCost.ofArray(txn.encoded().length);
         stats.recordLoggedTxn(txn.encoded().length);
         metrics.proposed(txn.zxid());
         metrics.written(txn.txn());

@@ -104,6 +104,11 @@ public final class ReplicaLoop implements ReplicaAccess {
                 .join();
     }
 
+    /// Lets the requests continue that have waited for room.
+    public void wake() {
+        EventLoops.execute(eventLoop, this::runIteration);
+    }
+
     /// Returns when the queued events have been processed.
     public void stop() throws InterruptedException {
         inbox.close();

@@ -381,7 +381,7 @@ public final class LiveServerStats implements ServerStats {
     /// Returns the applied tree if it is known to be committed, also after the quorum has gone; otherwise null.
     public @Nullable Tree committedTree() {
         Tree applied = tree;
-        return applied.zxid().equals(knownCommitted) ? applied : null;
+        return applied.zxid().equals(knownCommitted) && !applied.isOutline() ? applied : null;
     }
 
     /// Returns the tree after the last batch, without waiting.

@@ -1,5 +1,8 @@
 package io.quorate.runtime.peers;
 
+import io.quorate.operation.MemoryLimit;
+import io.quorate.model.Zxid;
+import io.quorate.tree.BoundedTreeBuilder;
 import io.quorate.admin.RecentEvents;
 import io.quorate.model.HostPort;
 import io.quorate.model.Invariant;
@@ -98,7 +101,6 @@ public final class Peers {
         this.membership = config.membership();
         configurations = membership.configurations();
         ServerConfig.PeerTiming timing = config.peers();
-        TtlForms forms = config.znodes().ttlForms();
         security = security(config, logins);
         own = ownAddresses(membership.own());
         election = new ElectionPort(
@@ -134,7 +136,7 @@ public final class Peers {
                         timing.betweenDialsMillis()),
                 security,
                 inbox,
-                zxid -> new BoundedTreeReceiver(zxid, forms, appliedTree.get(), capacityBytes(inEffect.get())));
+                zxid -> receiver(zxid, inEffect.get(), appliedTree.get()));
         recentEvents.showElectionRisk(election::risk);
         recentEvents.showFailuresOf(election.failures(), quorumFailures, quorum.refusals());
     }
@@ -154,9 +156,12 @@ public final class Peers {
     }
 
     /// A voter tries to load any tree, as the quorum may need it.
-    private long capacityBytes(ServerConfig config) {
+    private BoundedTreeReceiver receiver(Zxid zxid, ServerConfig config, Tree own) {
         GuardSettings guards = ConfiguredGuards.of(config);
-        return configurations.current().isObserver(membership.self()) ? guards.observerCapacityBytes() : Long.MAX_VALUE;
+        boolean isObserver = configurations.current().isObserver(membership.self());
+        long maxBytes = isObserver ? guards.heapLimit().capacityBytes() : Long.MAX_VALUE;
+        long roomBytes = new MemoryLimit(guards.defaultMemoryLimitBytes()).capacityBytes() - own.memoryBytes();
+        return new BoundedTreeReceiver(zxid, new BoundedTreeBuilder(config.znodes().ttlForms(), maxBytes), roomBytes);
     }
 
     public void setRejoinsSlowly(boolean isSlow) {

@@ -9,7 +9,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /// many clients wait for such output, it takes no more memory than the *turnover* since the oldest was produced: the
 /// events that have fired, and the values that may have left the tree. The rest is *own* memory.
 public final class OutputMemory {
-    private final long limitBytes;
+    private final long maxBytes;
+    private volatile long limitBytes;
 
     private final AtomicLong ownBytes = new AtomicLong();
     private final AtomicLong sharedBytes = new AtomicLong();
@@ -22,8 +23,14 @@ public final class OutputMemory {
     /// How many replies have each list of names. The watchers of a parent all ask for the same list.
     private final IdentityHashMap<byte[], Integer> lists = new IdentityHashMap<>();
 
-    OutputMemory(long limitBytes) {
-        this.limitBytes = limitBytes;
+    OutputMemory(long maxBytes) {
+        this.maxBytes = maxBytes;
+        limitBytes = maxBytes;
+    }
+
+    /// Lowers the limit while a large tree leaves less memory than that.
+    public void setSpareBytes(long bytes) {
+        limitBytes = Math.min(maxBytes, bytes);
     }
 
     /// Call after the messages of the same effects have been sent.
@@ -44,7 +51,7 @@ public final class OutputMemory {
         return turnover.get();
     }
 
-    long limitBytes() {
+    public long limitBytes() {
         return limitBytes;
     }
 

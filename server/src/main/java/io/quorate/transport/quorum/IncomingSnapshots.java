@@ -99,7 +99,7 @@ public final class IncomingSnapshots {
 
         /// The link has closed before the end of the snapshot.
         public void interrupt() {
-            if (resumable) {
+            if (resumable && receiver.mayBeKept()) {
                 resumable = false;
                 interrupted = this;
                 received = new SnapshotPart(zxid, receivedBytes, (int) checksum.getValue());

@@ -10,6 +10,11 @@ public interface SnapshotReceiver {
     /// Receives the content of the snapshot.
     SnapshotSink sink();
 
+    /// Whether there is memory to keep what has arrived, so that an interrupted transfer can resume.
+    default boolean mayBeKept() {
+        return true;
+    }
+
     /// Returns the event to post, now that the stream on `link` is complete.
     Event complete(LinkId link);
 

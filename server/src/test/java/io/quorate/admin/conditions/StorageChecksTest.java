@@ -86,9 +86,9 @@ final class StorageChecksTest {
     void theConditionsOfTheHeapNameTheLimitingServerOrTheHeapThatIsNeeded() {
         assertThat(heapCondition(100 * MIB, 0, 0).advice().toString()).startsWith("Server 2 sets the limit.");
         Condition suspended = heapCondition(0, 75 * MIB, 0);
-        assertThat(suspended.kind() + " " + suspended.advice()).startsWith("heap_low Set ZK_SERVER_HEAP=407 ");
+        assertThat(suspended.kind() + " " + suspended.advice()).startsWith("heap_low Set ZK_SERVER_HEAP=220 ");
         Condition tooSmall = heapCondition(0, 75 * MIB, 200 * MIB);
-        assertThat(tooSmall.kind() + " " + tooSmall.advice()).startsWith("heap_full Set ZK_SERVER_HEAP=782 ");
+        assertThat(tooSmall.kind() + " " + tooSmall.advice()).startsWith("heap_full Set ZK_SERVER_HEAP=407 ");
     }
 
     @Test

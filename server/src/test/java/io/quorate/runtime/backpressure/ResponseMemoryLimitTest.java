@@ -8,10 +8,10 @@ import org.junit.jupiter.api.Test;
 final class ResponseMemoryLimitTest {
     private long nowNanos;
     private long unreadBytes;
-    private final ResponseMemoryLimit answers = new ResponseMemoryLimit(100, () -> nowNanos);
+    private final ResponseMemoryLimit answers = new ResponseMemoryLimit(() -> nowNanos);
 
     ResponseMemoryLimitTest() {
-        answers.setUnreadBytes(() -> unreadBytes);
+        answers.watch(() -> unreadBytes, () -> 100);
     }
 
     private void pass(long millis) {

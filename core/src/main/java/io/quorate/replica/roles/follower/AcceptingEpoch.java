@@ -104,7 +104,7 @@ final class AcceptingEpoch extends FollowerPhase {
         }
         return switch (message) {
             case PeerMessage.Diff ignored -> startSync(SyncMode.DIFF);
-            case PeerMessage.Snap ignored -> startSync(SyncMode.SNAP);
+            case PeerMessage.Snap ignored -> makeRoomForTree() ? startSync(SyncMode.SNAP) : this;
             case PeerMessage.Trunc(Zxid end) -> new Truncating(startSync(SyncMode.TRUNC)).enter(end);
             default -> super.onPacket(message);
         };

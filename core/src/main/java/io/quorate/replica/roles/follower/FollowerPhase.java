@@ -85,6 +85,20 @@ public abstract sealed class FollowerPhase permits Connecting, AcceptingEpoch, T
         context.setNeededForQuorum(false);
     }
 
+    /// Unloads this server's tree if the heap may not hold a second one. Returns false if the link has failed instead.
+    final boolean makeRoomForTree() {
+        if (context.settings().guards().holdsSecondTree(history.tree().memoryBytes())) {
+            return true;
+        }
+        if (context.snapshots().isInProgress()) {
+            link.fail(Sentence.of("has no memory for another tree until its own snapshot is written"));
+            return false;
+        }
+        history.unload();
+        pipeline.onTreeReplaced();
+        return true;
+    }
+
     final void failAndRequireSnapshot(Sentence reason) {
         context.requireSnapshot(reason);
         link.fail(reason);

@@ -18,7 +18,7 @@ final class ReceivingHistory extends LoggingPhase {
             boolean keepsFiles = context.standing().joining().abandonHistory(leaderInfo, tree.zxid());
             context.membership().proposeFromSnapshot(tree);
             history.install(tree, keepsFiles);
-            pipeline.onSnapshotReceived();
+            pipeline.onTreeReplaced();
             proposals.startAt(tree.zxid());
         } else if (event instanceof Event.SnapshotTooLarge(LinkId id, long treeBytes) && link.hasId(id)) {
             failAndRequireSnapshot(context.memory().onTooLarge(treeBytes));

@@ -26,7 +26,7 @@ final class Truncating extends FollowerPhase {
     FollowerPhase enter(Zxid end) {
         if (context.standing().rollbacks().refusesTruncation(end)) {
             link.fail(Sentence.of("leader %s lacks committed txns; reconnects to keep them aside", role.master()));
-        } else {
+        } else if (!history.needsFilesFor(end) || makeRoomForTree()) {
             history.truncate(end);
         }
         return this;

@@ -42,13 +42,13 @@ final class SmallHeapsTest extends OnTestbed {
         Ensemble ensemble = testbed.ensemble(List.of(APACHE, APACHE, APACHE), SETTINGS);
         ensemble.members().forEach(member -> member.setEnvironment("_JAVA_OPTIONS", "-Xmx256m"));
         ensemble.start();
-        write(ensemble.leader(), "/old", 114);
+        write(ensemble.leader(), "/old", 140);
 
         String servers = ensemble.connectString();
-        assertThat(testbed.quorate("doctor", "--server", servers).out()).containsPattern("ZK_SERVER_HEAP=46\\d");
+        assertThat(testbed.quorate("doctor", "--server", servers).out()).containsPattern("ZK_SERVER_HEAP=29\\d");
         Command.Outcome check =
                 testbed.quorate("migrate", "--check", "--server", servers, "--stop", "false", "--start", "false");
-        assertThat(check.out()).containsPattern("ZK_SERVER_HEAP=46\\d").contains("Not ready");
+        assertThat(check.out()).containsPattern("ZK_SERVER_HEAP=29\\d").contains("Not ready");
 
         for (Member member : ensemble.members()) {
             member.stop();
@@ -56,7 +56,7 @@ final class SmallHeapsTest extends OnTestbed {
             member.start(QUORATE);
             ensemble.awaitServing();
         }
-        write(ensemble.leader(), "/new", 20);
+        write(ensemble.leader(), "/new", 15);
         Member follower = ensemble.followers().getFirst();
         assertThat(follower.ask("cond")).contains("heap_low", "ZK_SERVER_HEAP=");
 
@@ -84,7 +84,7 @@ final class SmallHeapsTest extends OnTestbed {
         Eventually.holds(
                 "the observer has measured a snapshot, and names the heap for it",
                 Duration.ofMinutes(3),
-                () -> observer.ask("cond").matches("(?s).*heap_full.*ZK_SERVER_HEAP=31\\d.*"));
+                () -> observer.ask("cond").matches("(?s).*heap_full.*ZK_SERVER_HEAP=17\\d.*"));
         assertThat(observer.mode()).isEmpty();
 
         try (StockClient client = StockClient.connect(ensemble.leader())) {

@@ -124,7 +124,7 @@ public final class MemoryChecker implements SimulationListener, Refusals {
         }
         if (used != expected) {
             counters.count("memory: proposal with a suspended limit");
-        } else if (used != withoutOwn && server.tree().persistentBytes() > own + own / 8) {
+        } else if (used != withoutOwn && server.tree().persistentBytes() > own + own / 16) {
             throw Guarantee.I_MEMORY.violation(
                     "leader %s applies its limit %s to a tree that has outgrown it", server.id(), own);
         }
@@ -151,7 +151,7 @@ public final class MemoryChecker implements SimulationListener, Refusals {
         Status status = server.status();
         long bytes = status.memory().usedBytes();
         largestBytes = Math.max(largestBytes, bytes);
-        if (status.state() == ServerState.OBSERVING && status.serving() && bytes > server.memoryLimitBytes() * 5 / 2) {
+        if (status.state() == ServerState.OBSERVING && status.serving() && bytes > server.memoryLimitBytes() * 5 / 4) {
             throw Guarantee.I_MEMORY.violation(
                     "observer %s serves a tree of %s bytes, with the heap for a limit of %s",
                     server.id(), bytes, server.memoryLimitBytes());
@@ -184,7 +184,7 @@ public final class MemoryChecker implements SimulationListener, Refusals {
         }
         boolean needsReserve = limitBytes > 0
                 && after.memoryBytes() > before.memoryBytes()
-                && after.memoryBytes() > limitBytes + limitBytes / 64
+                && after.memoryBytes() > limitBytes + limitBytes / 128
                 && ConfigChainChecker.configIn(txn) == null;
         if (needsReserve && !fitsReserves(txn.txn())) {
             throw Guarantee.I_MEMORY.violation(
@@ -197,9 +197,9 @@ public final class MemoryChecker implements SimulationListener, Refusals {
     }
 
     private boolean fitsReserves(Txn txn) {
-        long endBytes = limitBytes + limitBytes / 4;
+        long endBytes = limitBytes + limitBytes / 8;
         if (txn instanceof Txn.CreateSession) {
-            return before.sessionCount() * SESSION_BYTES < limitBytes / 8 || before.memoryBytes() < endBytes;
+            return before.sessionCount() * SESSION_BYTES < limitBytes / 16 || before.memoryBytes() < endBytes;
         }
         List<Txn> members = txn instanceof Txn.Multi multi ? multi.txns() : List.of(txn);
         // A tree may be far above a limit that is newer than the tree.

@@ -81,7 +81,7 @@ final class TreeChecker implements SimulationListener {
                     server.id(), zxid, states.last());
         }
         String messagePrefix = "server " + server.id() + " has";
-        if (fully || ++treeChanges % FULL_COMPARISON_INTERVAL == 0) {
+        if (fully || (!tree.isOutline() && ++treeChanges % FULL_COMPARISON_INTERVAL == 0)) {
             compareFully(
                     event instanceof Event.LogTruncated ? Guarantee.I_RECOVERY : Guarantee.I_STATE,
                     messagePrefix,

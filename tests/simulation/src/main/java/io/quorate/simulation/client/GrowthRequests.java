@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
 /// Writes that fill a tree up to its memory limit, and sometimes make room again.
 final class GrowthRequests {
     private static final int PATHS = 80;
-    private static final int MAX_BYTES = 16_000;
+    private static final int MAX_BYTES = 32_000;
     private static final int EPHEMERAL = 1;
 
     private GrowthRequests() {}
@@ -26,7 +26,7 @@ final class GrowthRequests {
         if (what == 0) {
             return new Request.Delete(path, -1);
         }
-        byte[] data = new byte[random.nextInt(random.nextInt(4) == 0 ? MAX_BYTES / 16 : MAX_BYTES)];
+        byte[] data = new byte[random.nextInt(random.nextInt(4) == 0 ? MAX_BYTES / 32 : MAX_BYTES)];
         random.nextBytes(data);
         return what < 4
                 ? new Request.SetData(path, data, -1)

@@ -5,8 +5,8 @@ import java.util.random.RandomGenerator;
 
 /// Gives servers different heaps, expressed as their default memory limits, and lets clients reach the limits.
 final class MemoryLimits {
-    /// An eighth of it holds the sessions of all clients.
-    static final long SMALLEST_BYTES = 120_000;
+    /// A 16th of it holds the sessions of all clients.
+    static final long SMALLEST_BYTES = 240_000;
 
     private MemoryLimits() {}
 

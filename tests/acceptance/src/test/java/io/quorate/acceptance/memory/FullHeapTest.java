@@ -1,0 +1,86 @@
+package io.quorate.acceptance.memory;
+
+import java.util.Comparator;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Member;
+import io.quorate.acceptance.harness.OnTestbed;
+import io.quorate.acceptance.harness.StockClient;
+import java.util.List;
+import java.util.Map;
+import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import io.quorate.acceptance.harness.Http;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+
+/// A tree that takes most of the heap, so that no second one fits.
+@Tag("long")
+final class FullHeapTest extends OnTestbed {
+    private static final int VALUE_BYTES = 50_000;
+    private static final int IN_FLIGHT = 100;
+
+    @ParameterizedTest
+    @CsvSource({"256, 3000", "1000, 13000"})
+    void serversWriteSendAndReceiveSnapshotsWhileAllValuesChange(String heapMib, int znodes) throws Exception {
+        // A snapshot is written several times during each round of updates.
+        Ensemble ensemble = testbed.ensemble(3, Map.of("forceSnapshotSync", "true", "snapCount", "4000"));
+        ensemble.members().forEach(member -> member.setEnvironment("ZK_SERVER_HEAP", heapMib));
+        ensemble.start();
+        Member leader = ensemble.leader();
+        Member follower = ensemble.followers().getFirst();
+        try (StockClient client = StockClient.connect(leader)) {
+            for (int i = 0; i < znodes; i++) {
+                client.create("/" + i, new byte[VALUE_BYTES]);
+            }
+            follower.kill();
+            overwrite(client, znodes, (byte) 1);
+            follower.start();
+            overwrite(client, znodes, (byte) 2);
+        }
+        follower.awaitServing();
+
+        assertThat(follower.logAfter(0)).contains("Installed the snapshot");
+        try (StockClient client = StockClient.connect(follower)) {
+            client.zk().sync("/");
+            assertThat(client.zk().getData("/" + (znodes - 1), false, null)).containsOnly(2);
+        }
+        assertThat(Http.send(leader.asOperator("/commands/restore?force=true")
+                                .POST(BodyPublishers.ofFile(newestSnapshot(follower))))
+                        .body())
+                .contains("nothing was changed", "ZK_SERVER_HEAP=");
+        FloodedServersTest.assertAlive(ensemble);
+    }
+
+    private static void overwrite(StockClient client, int znodes, byte content) throws InterruptedException {
+        byte[] value = new byte[VALUE_BYTES];
+        Arrays.fill(value, content);
+        Semaphore slots = new Semaphore(IN_FLIGHT);
+        AtomicInteger failures = new AtomicInteger();
+        for (int i = 0; i < znodes; i++) {
+            slots.acquire();
+            client.zk().setData("/" + i, value, -1, (code, _, _, _) -> {
+                failures.addAndGet(code == 0 ? 0 : 1);
+                slots.release();
+            }, null);
+        }
+        slots.acquire(IN_FLIGHT);
+        assertThat(failures).hasValue(0);
+    }
+
+    private static Path newestSnapshot(Member member) throws Exception {
+        try (Stream<Path> files = Files.list(member.versionTwo())) {
+            return files.filter(file -> file.getFileName().toString().matches("snapshot\\.\\p{XDigit}+"))
+                    .max(Comparator.comparingLong(file -> file.toFile().lastModified()))
+                    .orElseThrow();
+        }
+    }
+}

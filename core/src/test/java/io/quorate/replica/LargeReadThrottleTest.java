@@ -70,13 +70,37 @@ final class LargeReadThrottleTest {
         assertThat(client.replies()).isEmpty();
     }
 
-    @Test
-    void aLongListOfChildrenWaits() {
+    private void createManyChildren() {
         client.create("/many", 0);
         for (int i = 0; i < 1000; i++) {
             client.create("/many/" + i, 0);
         }
         ensemble.run(1000);
+    }
+
+    @Test
+    void longListsBetweenWritesWaitToo() {
+        createManyChildren();
+        ensemble.stuckDisks.add(1L);
+        for (int i = 0; i < 100; i++) {
+            client.create("/many/more-" + i, 0);
+            client.send(new Request.Watchable(OpCode.GET_CHILDREN, "/many", false));
+        }
+        ensemble.run(100);
+
+        memoryAvailable = false;
+        ensemble.stuckDisks.clear();
+        ensemble.run(100);
+        assertThat(client.inFlight()).isGreaterThan(80);
+
+        memoryAvailable = true;
+        ensemble.run(1000);
+        assertThat(client.inFlight()).isZero();
+    }
+
+    @Test
+    void aLongListOfChildrenWaits() {
+        createManyChildren();
         memoryAvailable = false;
         int list = client.send(new Request.Watchable(OpCode.GET_CHILDREN, "/many", false));
         other.send(new Request.Watchable(OpCode.GET_CHILDREN, "/", false));

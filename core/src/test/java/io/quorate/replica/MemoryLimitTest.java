@@ -307,7 +307,7 @@ final class MemoryLimitTest {
         }
         five.await(() -> !five.reports(Effect.Warning.class).isEmpty(), 2);
 
-        assertThat(five.reports(Effect.Warning.class).getFirst()).asString().contains("server 2: its snapshot");
+        assertThat(five.reports(Effect.Warning.class).getFirst()).asString().contains("server 2: too much has changed");
         five.onEffect = (_, _) -> {};
         five.stuckDisks.clear();
         five.awaitAllServing();

@@ -14,9 +14,12 @@ public final class QuorateMain {
         ProcessExit.with(execute(args));
     }
 
-    /// Returns the exit code.
+    /// Returns the exit code. Scripts run `version` and `status` all the time, and starting picocli takes longer.
     private static int execute(String[] args) {
-        // Monitors run `status` all the time, and starting picocli takes longer than that command.
+        if (List.of(args).equals(List.of("version"))) {
+            System.out.println(new RootCommand.VersionText().getVersion()[0]);
+            return 0;
+        }
         Optional<StatusCommand> status = args.length > 0 && args[0].equals("status")
                 ? StatusCommand.ofPlain(List.of(args).subList(1, args.length))
                 : Optional.empty();

@@ -85,7 +85,8 @@ public final class Renewals {
         }
         table.clear();
         inherit();
-        publish();
+        // The followers get the whole table after UPTODATE, which must not wait behind a second copy.
+        var _ = update();
     }
 
     private void inherit() {
@@ -137,12 +138,19 @@ public final class Renewals {
     }
 
     private void publish() {
-        if (epoch > 0) {
-            List<PeerMessage.Expiries> packets = table.update(epoch, quorumContactMillis, changes);
-            // Clearing takes as long as the map has ever been large, and at first it has all sessions.
-            changes = new LinkedHashMap<>();
-            learners.forEach(learner -> sendTo(learner, packets));
+        List<PeerMessage.Expiries> packets = update();
+        learners.forEach(learner -> sendTo(learner, packets));
+    }
+
+    /// Moves the changes to the own table, and returns the packets for its copies.
+    private List<PeerMessage.Expiries> update() {
+        if (epoch == 0) {
+            return List.of();
         }
+        List<PeerMessage.Expiries> packets = table.update(epoch, quorumContactMillis, changes);
+        // Clearing takes as long as the map has ever been large, and at first it has all sessions.
+        changes = new LinkedHashMap<>();
+        return packets;
     }
 
     private void sendTo(Learner learner, List<PeerMessage.Expiries> packets) {

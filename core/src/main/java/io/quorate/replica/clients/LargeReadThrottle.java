@@ -27,6 +27,9 @@ final class LargeReadThrottle {
     /// Smaller responses do not count towards the memory limit.
     private static final long LARGE_RESPONSE_BYTES = 1 << 20;
 
+    /// Reads that are queued behind a write run when it commits, whatever memory is left then.
+    private static final int MAX_QUEUED = 32;
+
     private final ResponseMemory memory;
     private final History history;
     private final ConnectedClients clients;
@@ -44,17 +47,18 @@ final class LargeReadThrottle {
     /// use them to detect a dead server.
     boolean deferIfNeeded(ConnectedClient client, Event.ClientRequest received) {
         boolean isBehindOthers = !deferred.isEmpty() && deferred.containsKey(client);
-        if (isBehindOthers ? received.request().op() == OpCode.PING : !lacksMemory(received.request())) {
+        if (isBehindOthers ? received.request().op() == OpCode.PING : !mustWait(client, received.request())) {
             return false;
         }
         deferred.computeIfAbsent(client, ignored -> new ArrayDeque<>()).add(received);
         return true;
     }
 
-    private boolean lacksMemory(Request request) {
+    private boolean mustWait(ConnectedClient client, Request request) {
         return switch (request.op()) {
             case MULTI_READ, FILTERED_LIST, LIST_WITH_STATS_AND_DATA, LIST_RECURSIVE -> !memory.isThere();
-            case GET_CHILDREN, GET_CHILDREN2 -> !memory.isThere() && hasManyChildren(request.path());
+            case GET_CHILDREN, GET_CHILDREN2 ->
+                (!memory.isThere() || client.queue().size() >= MAX_QUEUED) && hasManyChildren(request.path());
             default -> false;
         };
     }
@@ -70,7 +74,7 @@ final class LargeReadThrottle {
         for (ConnectedClient client : waiting) {
             ArrayDeque<Event.ClientRequest> requests = deferred.remove(client);
             while (requests != null && !requests.isEmpty() && clients.isConnected(client)) {
-                if (lacksMemory(requests.element().request())) {
+                if (mustWait(client, requests.element().request())) {
                     deferred.put(client, requests);
                     break;
                 }

@@ -11,9 +11,14 @@ import org.jspecify.annotations.Nullable;
 public final class ConnectionFormat {
     private ConnectionFormat() {}
 
-    static String brief(Connections.Row row) {
-        return " " + address(row) + "[" + (row.reading() ? "1" : "0") + "](queued=" + row.outstanding() + ",recved="
-                + row.received() + ",sent=" + row.sent() + ")";
+    static void brief(Connections.Row row, StringBuilder line) {
+        counts(row, line).append(')');
+    }
+
+    private static StringBuilder counts(Connections.Row row, StringBuilder line) {
+        line.append(' ').append(address(row)).append(row.reading() ? "[1]" : "[0]");
+        line.append("(queued=").append(row.outstanding());
+        return line.append(",recved=").append(row.received()).append(",sent=").append(row.sent());
     }
 
     public static String address(Connections.Row row) {
@@ -21,12 +26,12 @@ public final class ConnectionFormat {
         return "/" + new HostPort(remote.getAddress().getHostAddress(), remote.getPort());
     }
 
-    static String full(Connections.Row row) {
+    static void full(Connections.Row row, StringBuilder line) {
         if (row.session().equals(SessionId.NONE)) {
-            return brief(row);
+            brief(row, line);
+            return;
         }
-        StringBuilder line = new StringBuilder(brief(row));
-        line.setLength(line.length() - 1);
+        counts(row, line);
         line.append(",sid=").append(row.session());
         line.append(",lop=").append(shortName(row.lastOp()));
         line.append(",est=").append(row.establishedMillis());
@@ -41,7 +46,7 @@ public final class ConnectionFormat {
         // An integer, unlike the average in `srvr`: existing parsers require that.
         line.append(",avglat=").append((long) row.latency().averageMillis());
         line.append(",maxlat=").append(row.latency().maxMillis());
-        return line.append(')').toString();
+        line.append(')');
     }
 
     /// Returns ZooKeeper's short name of an operation, or `NA`. An extension operation gets the name of the

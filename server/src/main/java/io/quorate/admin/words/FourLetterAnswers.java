@@ -1,4 +1,5 @@
 package io.quorate.admin.words;
+import java.util.function.BiConsumer;
 
 import io.quorate.admin.ConnectedSession;
 import io.quorate.admin.Fields;
@@ -115,6 +116,7 @@ public final class FourLetterAnswers implements FourLetterWords {
     @Override
     public boolean isQuick(String word) {
         return QUICK.contains(word)
+                || word.startsWith(SET_TRACE_MASK)
                 || ((word.equals("cons") || word.equals("stat"))
                         && stats.status().counts().connections() <= MAX_QUICK_CONNECTIONS);
     }
@@ -251,7 +253,7 @@ public final class FourLetterAnswers implements FourLetterWords {
     private String monitor(Connections connections) {
         return lines(
                 Monitor.lines(stats, connections).entrySet(),
-                metric -> "zk_" + metric.getKey() + "\t" + metric.getValue());
+                (metric, line) -> line.append("zk_").append(metric.getKey()).append('\t').append(metric.getValue()));
     }
 
     private String conditions(Status status, Connections connections) {
@@ -301,8 +303,7 @@ public final class FourLetterAnswers implements FourLetterWords {
     private static String digests(Status status) {
         return lines(
                 status.digests(),
-                past -> Long.toHexString(past.zxid().value()) + ": "
-                        + past.digest().treeDigest());
+                (past, line) -> line.append(Long.toHexString(past.zxid().value())).append(": ").append(past.digest().treeDigest()));
     }
 
     private String configuration() {
@@ -336,13 +337,16 @@ public final class FourLetterAnswers implements FourLetterWords {
     }
 
     private static String assignments(Map<String, ?> values) {
-        return lines(values.entrySet(), entry -> entry.getKey() + "=" + entry.getValue());
+        return lines(values.entrySet(), (entry, line) -> line.append(entry.getKey()).append('=').append(entry.getValue()));
     }
 
     /// One line per item, each with a newline.
-    private static <T> String lines(Collection<T> items, Function<T, String> format) {
+    private static <T> String lines(Collection<T> items, BiConsumer<T, StringBuilder> format) {
         StringBuilder text = new StringBuilder();
-        items.forEach(item -> text.append(format.apply(item)).append('\n'));
+        for (T item : items) {
+            format.accept(item, text);
+            text.append('\n');
+        }
         return text.toString();
     }
 }

@@ -1,4 +1,5 @@
 package io.quorate.transport.clients;
+import io.quorate.transport.tls.Encryption;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.WriteBufferWaterMark;
@@ -123,7 +124,10 @@ final class UnreadOutput {
 
     private ByteBuf nextPiece(ArrayDeque<ClientOutput> queue, FrameWriter writer, int pieceBytes) {
         ServerMessage.Reply reply = (ServerMessage.Reply) queue.element();
-        ByteBuf out = channel.alloc().buffer(Integer.BYTES + pieceBytes);
+        // Java's TLS encrypts only from arrays, and a socket sends only from direct memory.
+        ByteBuf out = Encryption.isOn(channel)
+                ? channel.alloc().heapBuffer(Integer.BYTES + pieceBytes)
+                : channel.alloc().ioBuffer(Integer.BYTES + pieceBytes);
         try {
             boolean isFirst = firstMessageOffset == 0;
             firstMessageOffset = writer.append(reply, firstMessageOffset, pieceBytes, out);

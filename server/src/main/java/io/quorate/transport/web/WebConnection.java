@@ -1,5 +1,7 @@
 package io.quorate.transport.web;
+import io.netty.buffer.Unpooled;
 
+import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -127,23 +129,20 @@ final class WebConnection extends ChannelDuplexHandler {
     private void begin(Channel channel, HttpRequest request) {
         WebBody requestBody = new WebBody(channel, request);
         body = requestBody;
-        Thread.ofVirtual().name("web").start(() -> {
-            boolean keepAlive = answer(channel, request, requestBody, handler);
-            EventLoops.execute(channel.eventLoop(), () -> answered(channel, keepAlive));
+        Thread.ofVirtual().name("web").start(() -> answer(channel, request, requestBody));
+    }
+
+    /// The next request is read only when the reply is written. A peer that does not read it counts as idle.
+    private void finish(Channel channel, Object end, boolean keepAlive) {
+        EventLoops.execute(channel.eventLoop(), () -> {
+            body = null;
+            var _ = channel.writeAndFlush(end).addListener(written -> {
+                var _ = keepAlive && written.isSuccess() ? channel.read() : channel.close();
+            });
         });
     }
 
-    private void answered(Channel channel, boolean keepAlive) {
-        body = null;
-        if (keepAlive) {
-            channel.read();
-        } else {
-            var _ = channel.close();
-        }
-    }
-
-    /// Returns whether the connection is kept alive for another request.
-    private static boolean answer(Channel channel, HttpRequest request, WebBody body, WebHandler handler) {
+    private void answer(Channel channel, HttpRequest request, WebBody body) {
         boolean decoded = request.decoderResult().isSuccess();
         HttpVersion version = decoded ? request.protocolVersion() : HttpVersion.HTTP_1_1;
         try {
@@ -154,16 +153,21 @@ final class WebConnection extends ChannelDuplexHandler {
                     && HttpUtil.isKeepAlive(request);
             WebOutput out = new WebOutput(channel, version, response, !keepAlive);
             response.content().writeTo(out);
-            out.close();
-            body.discardRest();
-            return keepAlive;
+            LastHttpContent end = out.end();
+            if (body.hasUnread()) {
+                var _ = channel.writeAndFlush(end);
+                body.discardRest();
+                finish(channel, Unpooled.EMPTY_BUFFER, false);
+            } else {
+                finish(channel, end, keepAlive);
+            }
+            return;
         } catch (IOException e) {
             LOG.debug("Aborted the reply to {} {}", request.method(), path(request), e);
-            return false;
         } catch (RuntimeException e) {
             LOG.error("Failed while writing the reply to {} {}", request.method(), path(request), e);
-            return false;
         }
+        var _ = channel.close();
     }
 
     private static WebResponse response(Channel channel, HttpRequest request, WebBody body, WebHandler handler)

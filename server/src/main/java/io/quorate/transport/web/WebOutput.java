@@ -1,6 +1,9 @@
 package io.quorate.transport.web;
+import org.jspecify.annotations.Nullable;
+import io.netty.buffer.ByteBuf;
 
 import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.DefaultLastHttpContent;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.DateFormatter;
@@ -20,19 +23,21 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.concurrent.TimeUnit;
 
-/// Writes one reply. A reply that fits into one buffer has a `Content-Length`. A longer one is streamed in
-/// chunks, each after the previous one has been written.
+/// Writes one reply. A reply that fits into one piece has a `Content-Length`, and is handed to the event loop without
+/// waiting. A longer one is streamed in chunks, each after the previous one has been written.
 final class WebOutput extends OutputStream {
-    private static final int PIECE_BYTES = 32 << 10;
+    private static final int PIECE_BYTES = 64 << 10;
+
     private static final long WRITE_TIMEOUT_MILLIS = TimeUnit.SECONDS.toMillis(30);
 
     private final Channel channel;
     private final HttpVersion version;
     private final WebResponse response;
     private final boolean last;
-    private final byte[] piece = new byte[PIECE_BYTES];
-    private int size;
-    private boolean headersSent;
+    private ByteBuf piece = Unpooled.buffer();
+
+    /// The latest write; null until the headers are sent.
+    private @Nullable ChannelFuture written;
 
     /// @param version the client's HTTP version; before 1.1, closing the connection marks the end of a long reply
     /// @param last whether the connection closes after this reply
@@ -50,46 +55,42 @@ final class WebOutput extends OutputStream {
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-        int written = 0;
-        while (written < length) {
-            if (size == PIECE_BYTES) {
+        int copied = 0;
+        while (copied < length) {
+            if (piece.readableBytes() == PIECE_BYTES) {
                 flush();
             }
-            int fits = Math.min(length - written, PIECE_BYTES - size);
-            System.arraycopy(bytes, offset + written, piece, size, fits);
-            size += fits;
-            written += fits;
+            int fits = Math.min(length - copied, PIECE_BYTES - piece.readableBytes());
+            piece.writeBytes(bytes, offset + copied, fits);
+            copied += fits;
         }
     }
 
     @Override
     public void flush() throws IOException {
-        if (!headersSent) {
-            headersSent = true;
+        if (written == null) {
             DefaultHttpResponse head = new DefaultHttpResponse(version, HttpResponseStatus.valueOf(response.status()));
             setHeaders(head.headers());
             HttpUtil.setTransferEncodingChunked(head, version.equals(HttpVersion.HTTP_1_1));
-            await(channel.writeAndFlush(head));
+            var _ = channel.write(head);
+        } else {
+            await(written);
         }
-        if (size > 0) {
-            await(channel.writeAndFlush(new DefaultHttpContent(Unpooled.copiedBuffer(piece, 0, size))));
-            size = 0;
-        }
+        written = channel.writeAndFlush(new DefaultHttpContent(piece));
+        piece = Unpooled.buffer();
     }
 
-    @Override
-    public void close() throws IOException {
-        if (headersSent) {
-            flush();
-            await(channel.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT));
-            return;
+    /// Returns the message that ends the reply, which the caller must write.
+    LastHttpContent end() throws IOException {
+        if (written != null) {
+            await(written);
+            return new DefaultLastHttpContent(piece);
         }
-        headersSent = true;
-        DefaultFullHttpResponse whole = new DefaultFullHttpResponse(
-                version, HttpResponseStatus.valueOf(response.status()), Unpooled.copiedBuffer(piece, 0, size));
+        DefaultFullHttpResponse whole =
+                new DefaultFullHttpResponse(version, HttpResponseStatus.valueOf(response.status()), piece);
         setHeaders(whole.headers());
-        HttpUtil.setContentLength(whole, size);
-        await(channel.writeAndFlush(whole));
+        HttpUtil.setContentLength(whole, piece.readableBytes());
+        return whole;
     }
 
     private void setHeaders(HttpHeaders headers) {

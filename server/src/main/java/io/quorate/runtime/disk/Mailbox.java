@@ -53,6 +53,10 @@ public final class Mailbox<T> {
         }
     }
 
+    public long weight() {
+        return weight.get();
+    }
+
     public boolean hasRoom() {
         return weight.get() < limit;
     }

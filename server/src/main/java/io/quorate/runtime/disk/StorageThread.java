@@ -1,4 +1,5 @@
 package io.quorate.runtime.disk;
+import io.quorate.tree.MemoryCost;
 
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
@@ -98,6 +99,11 @@ public final class StorageThread {
         return mailbox.hasRoom();
     }
 
+    /// The heap of the queued txns, with their decoded copies.
+    public long queuedBytes() {
+        return 2 * mailbox.weight();
+    }
+
     public void add(List<Effect.StorageCommand> commands) {
         if (commands.isEmpty()) {
             return;
@@ -127,7 +133,7 @@ public final class StorageThread {
     }
 
     private static long weightBytes(Effect.StorageCommand command) {
-        return command instanceof Effect.Append(LoggedTxn txn) ? ITEM_BYTES + txn.encoded().length : ITEM_BYTES;
+        return command instanceof Effect.Append(LoggedTxn txn) ? ITEM_BYTES + MemoryCost.ofArray(txn.encoded().length) : ITEM_BYTES;
     }
 
     private void execute(List<Effect.StorageCommand> commands) {

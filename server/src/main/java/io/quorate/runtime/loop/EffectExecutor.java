@@ -66,9 +66,9 @@ public final class EffectExecutor {
         this.logger = logger;
     }
 
-    /// Whether the disk keeps up.
+    /// Whether the disk keeps up, so that the heap holds what waits for it.
     boolean hasRoom() {
-        return storage.hasRoom() && snapshots.retainedBytes() <= heap.spareBytes(treeBytes);
+        return storage.hasRoom() && storage.queuedBytes() + snapshots.retainedBytes() <= heap.spareBytes(treeBytes);
     }
 
     /// The latest time at which {@link #execute(List, long, boolean)} must be called again, even without new effects.

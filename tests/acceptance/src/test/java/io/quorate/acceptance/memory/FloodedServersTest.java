@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Three processes with the collector of production, under clients that take memory without end.
 @Tag("long")
 final class FloodedServersTest extends OnTestbed {
-    /// Every synchronization is a snapshot, which the follower receives beside its own tree.
+    /// Every synchronization is a snapshot.
     private static final Map<String, String> SETTINGS = Map.of(
             "maxClientCnxns", "0",
             "forceSnapshotSync", "true",
@@ -85,10 +85,11 @@ final class FloodedServersTest extends OnTestbed {
                     .isEqualTo(session);
         }
         assertThat(String.join("\n", ensemble.member(1).logLines())).contains("The latest growth is in /flood");
+        // The lists are too long for ZooKeeper's client.
+        String _ = testbed.quorate("shell", "--server", ensemble.connectString(), "deleteall", "/flood").succeeded();
         Eventually.holds("a delete ends the refusals", () -> {
             try (StockClient client = StockClient.connect(ensemble)) {
-                return ZKUtil.deleteRecursive(client.zk(), "/flood", 1000)
-                        && client.create("/after", new byte[500_000]).equals("/after");
+                return client.create("/after", new byte[500_000]).equals("/after");
             }
         });
         assertAlive(ensemble);

@@ -1,5 +1,9 @@
 package io.quorate.acceptance.memory;
 
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Op;
+import java.util.concurrent.FutureTask;
 import java.util.Comparator;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,20 +35,21 @@ final class FullHeapTest extends OnTestbed {
     @ParameterizedTest
     @CsvSource({"256, 3000", "1000, 13000"})
     void serversWriteSendAndReceiveSnapshotsWhileAllValuesChange(String heapMib, int znodes) throws Exception {
-        // A snapshot is written several times during each round of updates.
-        Ensemble ensemble = testbed.ensemble(3, Map.of("forceSnapshotSync", "true", "snapCount", "4000"));
+        Ensemble ensemble = testbed.ensemble(3, Map.of("forceSnapshotSync", "true", "admin.enableServer", "true"));
         ensemble.members().forEach(member -> member.setEnvironment("ZK_SERVER_HEAP", heapMib));
         ensemble.start();
         Member leader = ensemble.leader();
         Member follower = ensemble.followers().getFirst();
         try (StockClient client = StockClient.connect(leader)) {
-            for (int i = 0; i < znodes; i++) {
-                client.create("/" + i, new byte[VALUE_BYTES]);
-            }
+            write(client, znodes, (byte) 0);
             follower.kill();
-            overwrite(client, znodes, (byte) 1);
+            FutureTask<Integer> backup = new FutureTask<>(() ->
+                    Http.send(leader.asOperator("/commands/snapshot?streaming=false")).statusCode());
+            Thread.ofVirtual().start(backup);
+            write(client, znodes, (byte) 1);
+            assertThat(backup.get()).isEqualTo(200);
             follower.start();
-            overwrite(client, znodes, (byte) 2);
+            write(client, znodes, (byte) 2);
         }
         follower.awaitServing();
 
@@ -60,14 +65,19 @@ final class FullHeapTest extends OnTestbed {
         FloodedServersTest.assertAlive(ensemble);
     }
 
-    private static void overwrite(StockClient client, int znodes, byte content) throws InterruptedException {
+    /// Creates the znodes if `content` is 0.
+    private static void write(StockClient client, int znodes, byte content) throws InterruptedException {
         byte[] value = new byte[VALUE_BYTES];
         Arrays.fill(value, content);
         Semaphore slots = new Semaphore(IN_FLIGHT);
         AtomicInteger failures = new AtomicInteger();
         for (int i = 0; i < znodes; i++) {
             slots.acquire();
-            client.zk().setData("/" + i, value, -1, (code, _, _, _) -> {
+            String path = "/" + i;
+            Op write = content == 0
+                    ? Op.create(path, value, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)
+                    : Op.setData(path, value, -1);
+            client.zk().multi(List.of(write), (code, _, _, _) -> {
                 failures.addAndGet(code == 0 ? 0 : 1);
                 slots.release();
             }, null);

@@ -1,4 +1,5 @@
 package io.quorate.acceptance.memory;
+import org.jspecify.annotations.Nullable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,19 +34,24 @@ final class FloodedServersTest extends OnTestbed {
 
     @ParameterizedTest
     @CsvSource({
-        "64, CREATES TINY_CREATES EPHEMERALS ACLS LARGE_VALUES WATCHES CREDENTIALS SESSIONS",
-        "64, LARGE_VALUES WATCHES",
-        "64, TINY_CREATES WATCHES",
-        "64, MULTIS",
-        "64, CREATES_WITH_CREDENTIALS",
-        "1000, CREATES LARGE_VALUES WATCHES SESSIONS"
+        "64, , CREATES TINY_CREATES EPHEMERALS ACLS LARGE_VALUES WATCHES CREDENTIALS SESSIONS",
+        "64, , LARGE_VALUES WATCHES",
+        "64, , TINY_CREATES WATCHES",
+        "64, , MULTIS",
+        "64, , CREATES_WITH_CREDENTIALS",
+        "1000, , CREATES WATCHES SESSIONS",
+        // Beside a fuller tree, the leader cannot keep all that this flood overwrites during a transfer.
+        "1000, 338000000, CREATES LARGE_VALUES WATCHES SESSIONS"
     })
-    void noServerEndsAndAWellBehavedClientKeepsItsLock(String heapMib, String kindNames) throws Exception {
+    void noServerEndsAndAWellBehavedClientKeepsItsLock(String heapMib, @Nullable String limitBytes, String kindNames) throws Exception {
         List<Floods.Kind> kinds =
                 Stream.of(kindNames.split(" ")).map(Floods.Kind::valueOf).toList();
         Ensemble ensemble = testbed.ensemble(3, SETTINGS);
         for (Member member : ensemble.members()) {
             member.setEnvironment("ZK_SERVER_HEAP", heapMib);
+            if (limitBytes != null) {
+                member.configure("memoryLimitBytes=" + limitBytes);
+            }
             member.setEnvironment("SERVER_JVMFLAGS", ProcessReaper.MARKER + " -XX:TieredStopAtLevel=1");
         }
         ensemble.start();

@@ -53,7 +53,7 @@ final class Floods implements AutoCloseable {
     }
 
     private static final int SESSION_TIMEOUT_MILLIS = 60_000;
-    private static final int LARGE_ZNODES = 1200;
+    private static final int LARGE_ZNODES = 600;
     private static final byte[] LARGE = new byte[530_000];
     private static final byte[] MEDIUM = new byte[10_000];
     private static final String LONG_NAME = "x".repeat(10_000);

@@ -27,7 +27,6 @@ public record MemoryLimit(long bytes) {
     /// The heap that a server needs for its caches and queues, however small its tree is.
     private static final long BASE_HEAP_BYTES = 32L << 20;
 
-
     /// The default limit of a server with this heap: two thirds of what is not the base.
     public static MemoryLimit forHeap(long heapBytes) {
         return new MemoryLimit(Math.max(heapBytes / 16, (heapBytes - BASE_HEAP_BYTES) / 3 * 2));
@@ -63,7 +62,6 @@ public record MemoryLimit(long bytes) {
     public long spareBytes(long treeBytes) {
         return Math.max(bytes / 8, (capacityBytes() - treeBytes) / 3 * 2);
     }
-
 
     /// Whether any write may take the tree from `before` to `after`. The last write crosses the limit, so that
     /// every server can tell from its size that the tree is full.

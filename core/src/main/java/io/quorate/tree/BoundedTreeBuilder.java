@@ -1,11 +1,11 @@
 package io.quorate.tree;
-import io.quorate.protocol.snapshot.ZnodeImage;
-import io.quorate.protocol.txn.TxnDigest;
-import io.quorate.protocol.snapshot.SnapshotSink;
-import io.quorate.protocol.snapshot.EncodedZnode;
 
 import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
+import io.quorate.protocol.snapshot.EncodedZnode;
+import io.quorate.protocol.snapshot.SnapshotSink;
+import io.quorate.protocol.snapshot.ZnodeImage;
+import io.quorate.protocol.txn.TxnDigest;
 import org.jspecify.annotations.Nullable;
 
 /// Builds a tree from a snapshot, if it fits. A larger tree is only measured, so that the server can name the heap

@@ -1,10 +1,10 @@
 package io.quorate.tree;
-import io.quorate.protocol.txn.Txn;
-import io.quorate.protocol.txn.LoggedTxn;
 
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
 import io.quorate.protocol.snapshot.EncodedZnode;
+import io.quorate.protocol.txn.LoggedTxn;
+import io.quorate.protocol.txn.Txn;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +70,9 @@ public final class MemoryCost {
     /// About the most that a txn adds to the heap: twice its size, but a large value only once.
     public static long addedBy(LoggedTxn logged) {
         int bytes = logged.encoded().length;
-        return logged.txn() instanceof Txn.Multi ? 2L * bytes : ofArray(bytes) + Math.min(bytes, Znode.MAX_INLINE_BYTES);
+        return logged.txn() instanceof Txn.Multi
+                ? 2L * bytes
+                : ofArray(bytes) + Math.min(bytes, Znode.MAX_INLINE_BYTES);
     }
 
     /// The entry of a path in the index of ephemeral, container, TTL or quota znodes.

@@ -31,7 +31,6 @@ final class SnapshotBranch {
 
     private final byte[] scratch = new byte[1024];
 
-
     /// @param edit counts the added znodes and receives the root at the end; must already contain the sessions
     SnapshotBranch(TreeEdit edit, TtlForms forms) {
         this.edit = edit;
@@ -43,7 +42,6 @@ final class SnapshotBranch {
 
         /// The {@linkplain Znode#packed packed} znode, without the children in `added`.
         private Object znode = new byte[0];
-
 
         /// The packed children added since the znode was opened.
         private final List<Object> added = new ArrayList<>(0);
@@ -89,7 +87,6 @@ final class SnapshotBranch {
         }
         open(image, image.pathTo(), znode);
     }
-
 
     /// @param to the end of the znode's path within the path of `image`
     private void open(EncodedZnode image, int to, Object znode) {

@@ -8,7 +8,6 @@ import io.quorate.protocol.JuteWriter;
 import io.quorate.protocol.client.ResponseSize;
 import io.quorate.protocol.snapshot.EncodedZnode;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +72,6 @@ public final class Znode {
                 largeData == null ? Math.max(0, dataBytes) : 0);
         return acl == Acl.OPEN && largeData == null ? record : new Znode(Children.EMPTY, record, largeData, acl);
     }
-
 
     /// Returns the {@link #digest} of a packed znode.
     static long digestOfPacked(Object packed) {

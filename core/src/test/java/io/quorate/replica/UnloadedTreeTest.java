@@ -1,10 +1,10 @@
 package io.quorate.replica;
-import io.quorate.protocol.client.Requests;
-import io.quorate.protocol.peer.PeerMessage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.ErrorCode;
+import io.quorate.protocol.client.Requests;
+import io.quorate.protocol.peer.PeerMessage;
 import org.junit.jupiter.api.Test;
 
 /// Server 1 returns and gets a snapshot from server 3.
@@ -25,7 +25,8 @@ final class UnloadedTreeTest {
         ensemble.settle();
         ensemble.crash(1);
         ensemble.create(client, "/missed", 0);
-        ensemble.onStep = server -> wasUnloaded |= server.id.value() == 1 && server.running().tree().isOutline();
+        ensemble.onStep = server ->
+                wasUnloaded |= server.id.value() == 1 && server.running().tree().isOutline();
     }
 
     @Test

@@ -24,6 +24,8 @@ final class BoundedTreeBuilderTest {
         BoundedTreeBuilder builder = read(100);
 
         assertThat(builder.build(sent.zxid())).isNull();
-        assertThat(builder.treeBytes()).isEqualTo(read(Long.MAX_VALUE).treeBytes()).isGreaterThan(100);
+        assertThat(builder.treeBytes())
+                .isEqualTo(read(Long.MAX_VALUE).treeBytes())
+                .isGreaterThan(100);
     }
 }

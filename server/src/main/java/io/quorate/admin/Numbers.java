@@ -1,7 +1,5 @@
 package io.quorate.admin;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -9,7 +7,7 @@ import java.util.Locale;
 
 /// Formats numbers and times as ZooKeeper does.
 public final class Numbers {
-    private static final int DECIMALS = 4;
+    private static final double FOUR_DECIMALS = 10_000;
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.US);
 
@@ -21,9 +19,7 @@ public final class Numbers {
     }
 
     public static double rounded(double value) {
-        return BigDecimal.valueOf(value)
-                .setScale(DECIMALS, RoundingMode.HALF_UP)
-                .doubleValue();
+        return Math.floor(value * FOUR_DECIMALS + 0.5) / FOUR_DECIMALS;
     }
 
     /// Formats Unix time in the local time zone: `Sun Nov 22 15:42:55 UTC 2026`.

@@ -13,8 +13,10 @@ import org.slf4j.spi.MDCAdapter;
 
 /// Sets the server's id for every line of the log, from all threads, also after Logback has reloaded its
 /// configuration. A pattern finds it as `%property{myid}`, and as ZooKeeper's `%X{myid}`.
-record LogServerId(String self) implements LoggerContextListener {
+final class LogServerId implements LoggerContextListener {
     private static final String KEY = "myid";
+
+    private final String self;
 
     /// Adds the id to the diagnostic context of every thread. `MDC.put` would reach the calling thread only.
     @SuppressWarnings("unchecked") // the superclass returns a raw Map
@@ -37,6 +39,10 @@ record LogServerId(String self) implements LoggerContextListener {
         }
     }
 
+    LogServerId(String self) {
+        this.self = self;
+    }
+
     static void set(String self) {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             new LogServerId(self).enter(context);
@@ -44,9 +50,11 @@ record LogServerId(String self) implements LoggerContextListener {
     }
 
     void enter(LoggerContext context) {
-        context.getCopyOfListenerList().stream()
-                .filter(LogServerId.class::isInstance)
-                .forEach(context::removeListener);
+        for (LoggerContextListener listener : context.getCopyOfListenerList()) {
+            if (listener instanceof LogServerId) {
+                context.removeListener(listener);
+            }
+        }
         context.addListener(this);
         onReset(context);
         if (!(context.getMDCAdapter() instanceof SharedMdc)) {

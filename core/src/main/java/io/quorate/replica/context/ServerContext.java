@@ -1,6 +1,5 @@
 package io.quorate.replica.context;
 
-import io.quorate.replica.history.SnapshotSchedule;
 import io.quorate.model.Sentence;
 import io.quorate.model.ServerId;
 import io.quorate.replica.LinkId;
@@ -9,6 +8,7 @@ import io.quorate.replica.PeerLimits;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.Settings;
 import io.quorate.replica.history.History;
+import io.quorate.replica.history.SnapshotSchedule;
 import io.quorate.replica.liveness.DiskWatchdog;
 import io.quorate.replica.liveness.LeaderTimeout;
 import io.quorate.replica.liveness.ListeningTime;

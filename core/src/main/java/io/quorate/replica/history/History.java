@@ -1,6 +1,5 @@
 package io.quorate.replica.history;
 
-import io.quorate.tree.MemoryCost;
 import io.quorate.model.Invariant;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.peer.Holding;
@@ -11,6 +10,7 @@ import io.quorate.replica.Event;
 import io.quorate.replica.Recovered;
 import io.quorate.replica.step.Outbox;
 import io.quorate.tree.Applied;
+import io.quorate.tree.MemoryCost;
 import io.quorate.tree.Tree;
 import io.quorate.tree.TreeDraft;
 import io.quorate.zab.synchronization.RecentTxns;

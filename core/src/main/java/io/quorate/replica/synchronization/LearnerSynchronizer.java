@@ -222,8 +222,9 @@ public final class LearnerSynchronizer {
         unfinished.expire(learners.all(), clock.nowNanos());
         Learner evicted = unfinished.evictIfTooLarge(learners.all());
         if (evicted != null) {
-            outbox.warn("Closed the link to server %s: too much has changed since its snapshot began to keep that in memory"
-                    .formatted(evicted.server()));
+            outbox.warn(
+                    "Closed the link to server %s: too much has changed since its snapshot began to keep that in memory"
+                            .formatted(evicted.server()));
             learners.drop(evicted);
         }
         long cutoffNanos = clock.nowNanos() - clock.ticksNanos(settings.initLimitTicks()) / 2;

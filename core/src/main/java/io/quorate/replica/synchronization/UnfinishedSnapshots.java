@@ -1,7 +1,7 @@
 package io.quorate.replica.synchronization;
 
-import io.quorate.operation.MemoryLimit;
 import io.quorate.model.Zxid;
+import io.quorate.operation.MemoryLimit;
 import io.quorate.replica.history.History;
 import io.quorate.tree.Tree;
 import java.util.ArrayList;

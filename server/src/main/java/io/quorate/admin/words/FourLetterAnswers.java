@@ -1,5 +1,4 @@
 package io.quorate.admin.words;
-import java.util.function.BiConsumer;
 
 import io.quorate.admin.ConnectedSession;
 import io.quorate.admin.Fields;
@@ -30,6 +29,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -253,7 +253,8 @@ public final class FourLetterAnswers implements FourLetterWords {
     private String monitor(Connections connections) {
         return lines(
                 Monitor.lines(stats, connections).entrySet(),
-                (metric, line) -> line.append("zk_").append(metric.getKey()).append('\t').append(metric.getValue()));
+                (metric, line) ->
+                        line.append("zk_").append(metric.getKey()).append('\t').append(metric.getValue()));
     }
 
     private String conditions(Status status, Connections connections) {
@@ -303,7 +304,9 @@ public final class FourLetterAnswers implements FourLetterWords {
     private static String digests(Status status) {
         return lines(
                 status.digests(),
-                (past, line) -> line.append(Long.toHexString(past.zxid().value())).append(": ").append(past.digest().treeDigest()));
+                (past, line) -> line.append(Long.toHexString(past.zxid().value()))
+                        .append(": ")
+                        .append(past.digest().treeDigest()));
     }
 
     private String configuration() {
@@ -337,7 +340,9 @@ public final class FourLetterAnswers implements FourLetterWords {
     }
 
     private static String assignments(Map<String, ?> values) {
-        return lines(values.entrySet(), (entry, line) -> line.append(entry.getKey()).append('=').append(entry.getValue()));
+        return lines(
+                values.entrySet(),
+                (entry, line) -> line.append(entry.getKey()).append('=').append(entry.getValue()));
     }
 
     /// One line per item, each with a newline.

@@ -33,7 +33,8 @@ public final class ResponseMemoryLimit implements ResponseMemory {
         this.nanoClock = nanoClock;
     }
 
-    /// Sets the sources of the total unread bytes of all clients, and of their limit. Call it before the replica starts.
+    /// Sets the sources of the total unread bytes of all clients, and of their limit. Call it before the replica
+    /// starts.
     public void watch(LongSupplier unreadBytes, LongSupplier limitBytes) {
         unread = unreadBytes;
         limit = limitBytes;

@@ -66,7 +66,9 @@ public final class ClientPorts {
         shutdown.add(clients::close);
         stats.onLimitChange(() -> applyLimits(clients));
         if (config.membership().service().reads().room() instanceof ResponseMemoryLimit limit) {
-            limit.watch(clients.outputMemory()::ownBytes, () -> clients.outputMemory().limitBytes() / 2);
+            limit.watch(
+                    clients.outputMemory()::ownBytes,
+                    () -> clients.outputMemory().limitBytes() / 2);
         }
         int port = listen(config.clients().host(), config.clients().port(), clients.defaultPort());
         int securePort = NONE;

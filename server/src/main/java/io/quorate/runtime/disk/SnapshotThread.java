@@ -1,6 +1,5 @@
 package io.quorate.runtime.disk;
 
-import io.quorate.runtime.backpressure.SnapshotMemory;
 import io.quorate.admin.conditions.DiskCondition;
 import io.quorate.admin.conditions.DiskCondition.Housekeeping;
 import io.quorate.metrics.Measurements;
@@ -8,6 +7,7 @@ import io.quorate.metrics.Metric;
 import io.quorate.model.Invariant;
 import io.quorate.model.Zxid;
 import io.quorate.replica.Event;
+import io.quorate.runtime.backpressure.SnapshotMemory;
 import io.quorate.runtime.lifecycle.FailureKind;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.storage.StorageFailure;

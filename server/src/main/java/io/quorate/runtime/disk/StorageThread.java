@@ -1,5 +1,4 @@
 package io.quorate.runtime.disk;
-import io.quorate.tree.MemoryCost;
 
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
@@ -10,6 +9,7 @@ import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
 import io.quorate.runtime.lifecycle.FatalErrorHandler;
 import io.quorate.storage.directory.DataDirectory;
+import io.quorate.tree.MemoryCost;
 import io.quorate.tree.TtlForms;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -133,7 +133,9 @@ public final class StorageThread {
     }
 
     private static long weightBytes(Effect.StorageCommand command) {
-        return command instanceof Effect.Append(LoggedTxn txn) ? ITEM_BYTES + MemoryCost.ofArray(txn.encoded().length) : ITEM_BYTES;
+        return command instanceof Effect.Append(LoggedTxn txn)
+                ? ITEM_BYTES + MemoryCost.ofArray(txn.encoded().length)
+                : ITEM_BYTES;
     }
 
     private void execute(List<Effect.StorageCommand> commands) {

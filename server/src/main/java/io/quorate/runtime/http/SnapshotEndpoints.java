@@ -1,15 +1,14 @@
 package io.quorate.runtime.http;
 
-import io.quorate.runtime.configuration.ConfiguredGuards;
-import io.quorate.operation.MemoryLimit;
-import io.quorate.tree.BoundedTreeBuilder;
 import io.quorate.admin.Fields;
 import io.quorate.metrics.Measurements;
 import io.quorate.metrics.Metric;
 import io.quorate.model.Zxid;
+import io.quorate.operation.MemoryLimit;
 import io.quorate.protocol.MalformedException;
 import io.quorate.replica.Effect;
 import io.quorate.replica.roles.leader.Restoration;
+import io.quorate.runtime.configuration.ConfiguredGuards;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.disk.SnapshotThread;
 import io.quorate.runtime.monitoring.LiveServerStats;
@@ -18,8 +17,8 @@ import io.quorate.storage.snapshot.SnapshotExport;
 import io.quorate.storage.snapshot.SnapshotFile;
 import io.quorate.transport.web.WebRequest;
 import io.quorate.transport.web.WebResponse;
+import io.quorate.tree.BoundedTreeBuilder;
 import io.quorate.tree.Tree;
-import io.quorate.tree.TreeBuilder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.DigestInputStream;

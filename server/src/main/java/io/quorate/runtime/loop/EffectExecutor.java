@@ -1,11 +1,10 @@
 package io.quorate.runtime.loop;
 
-import io.quorate.tree.MemoryCost;
-import io.quorate.operation.MemoryLimit;
-import io.quorate.runtime.backpressure.SnapshotMemory;
 import io.quorate.model.Invariant;
+import io.quorate.operation.MemoryLimit;
 import io.quorate.protocol.txn.LoggedTxn;
 import io.quorate.replica.Effect;
+import io.quorate.runtime.backpressure.SnapshotMemory;
 import io.quorate.runtime.clients.ClientPortBinding;
 import io.quorate.runtime.clients.SaslExchanges;
 import io.quorate.runtime.disk.StorageThread;
@@ -13,6 +12,7 @@ import io.quorate.runtime.monitoring.LiveServerStats;
 import io.quorate.runtime.monitoring.ReplicaLogger;
 import io.quorate.runtime.peers.Peers;
 import io.quorate.transport.clients.ClientListener;
+import io.quorate.tree.MemoryCost;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;

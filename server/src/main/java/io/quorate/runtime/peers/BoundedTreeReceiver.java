@@ -19,6 +19,8 @@ record BoundedTreeReceiver(Zxid zxid, BoundedTreeBuilder sink, long roomBytes) i
     @Override
     public Event complete(LinkId link) {
         Tree tree = sink.build(zxid);
-        return tree == null ? new Event.SnapshotTooLarge(link, sink.treeBytes()) : new Event.SnapshotReceived(link, tree);
+        return tree == null
+                ? new Event.SnapshotTooLarge(link, sink.treeBytes())
+                : new Event.SnapshotReceived(link, tree);
     }
 }

@@ -1,12 +1,11 @@
 package io.quorate.runtime.peers;
 
-import io.quorate.operation.MemoryLimit;
-import io.quorate.model.Zxid;
-import io.quorate.tree.BoundedTreeBuilder;
 import io.quorate.admin.RecentEvents;
 import io.quorate.model.HostPort;
 import io.quorate.model.Invariant;
 import io.quorate.model.ServerId;
+import io.quorate.model.Zxid;
+import io.quorate.operation.MemoryLimit;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.PeerReport;
 import io.quorate.protocol.peer.ServerState;
@@ -34,8 +33,8 @@ import io.quorate.transport.quorum.QuorumPort;
 import io.quorate.transport.quorum.QuorumSettings;
 import io.quorate.transport.tls.Encryption;
 import io.quorate.transport.tls.UnusableKeysException;
+import io.quorate.tree.BoundedTreeBuilder;
 import io.quorate.tree.Tree;
-import io.quorate.tree.TtlForms;
 import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
 import io.quorate.zab.quorum.Member;
@@ -161,7 +160,8 @@ public final class Peers {
         boolean isObserver = configurations.current().isObserver(membership.self());
         long maxBytes = isObserver ? guards.heapLimit().capacityBytes() : Long.MAX_VALUE;
         long roomBytes = new MemoryLimit(guards.defaultMemoryLimitBytes()).capacityBytes() - own.memoryBytes();
-        return new BoundedTreeReceiver(zxid, new BoundedTreeBuilder(config.znodes().ttlForms(), maxBytes), roomBytes);
+        return new BoundedTreeReceiver(
+                zxid, new BoundedTreeBuilder(config.znodes().ttlForms(), maxBytes), roomBytes);
     }
 
     public void setRejoinsSlowly(boolean isSlow) {

@@ -1,5 +1,4 @@
 package io.quorate.transport.clients;
-import io.quorate.transport.tls.Encryption;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.WriteBufferWaterMark;
@@ -8,6 +7,7 @@ import io.quorate.protocol.client.ClientOutput;
 import io.quorate.protocol.client.EventRun;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.transport.accounts.ClientAccount;
+import io.quorate.transport.tls.Encryption;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 

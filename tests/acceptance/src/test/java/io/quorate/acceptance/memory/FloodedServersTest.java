@@ -1,5 +1,4 @@
 package io.quorate.acceptance.memory;
-import org.jspecify.annotations.Nullable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,7 +16,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.RetryNTimes;
-import org.apache.zookeeper.ZKUtil;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,7 +42,8 @@ final class FloodedServersTest extends OnTestbed {
         // Beside a fuller tree, the leader cannot keep all that this flood overwrites during a transfer.
         "1000, 338000000, CREATES LARGE_VALUES WATCHES SESSIONS"
     })
-    void noServerEndsAndAWellBehavedClientKeepsItsLock(String heapMib, @Nullable String limitBytes, String kindNames) throws Exception {
+    void noServerEndsAndAWellBehavedClientKeepsItsLock(String heapMib, @Nullable String limitBytes, String kindNames)
+            throws Exception {
         List<Floods.Kind> kinds =
                 Stream.of(kindNames.split(" ")).map(Floods.Kind::valueOf).toList();
         Ensemble ensemble = testbed.ensemble(3, SETTINGS);
@@ -92,7 +92,8 @@ final class FloodedServersTest extends OnTestbed {
         }
         assertThat(String.join("\n", ensemble.member(1).logLines())).contains("The latest growth is in /flood");
         // The lists are too long for ZooKeeper's client.
-        String _ = testbed.quorate("shell", "--server", ensemble.connectString(), "deleteall", "/flood").succeeded();
+        String _ = testbed.quorate("shell", "--server", ensemble.connectString(), "deleteall", "/flood")
+                .succeeded();
         Eventually.holds("a delete ends the refusals", () -> {
             try (StockClient client = StockClient.connect(ensemble)) {
                 return client.create("/after", new byte[500_000]).equals("/after");

@@ -1,30 +1,29 @@
 package io.quorate.acceptance.memory;
 
-import org.apache.zookeeper.ZooDefs;
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.Op;
-import java.util.concurrent.FutureTask;
-import java.util.Comparator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.harness.Ensemble;
+import io.quorate.acceptance.harness.Http;
 import io.quorate.acceptance.harness.Member;
 import io.quorate.acceptance.harness.OnTestbed;
 import io.quorate.acceptance.harness.StockClient;
-import java.util.List;
-import java.util.Map;
-import org.apache.zookeeper.data.Stat;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.quorate.acceptance.harness.Http;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A tree that takes most of the heap, so that no second one fits.
 @Tag("long")
@@ -43,8 +42,9 @@ final class FullHeapTest extends OnTestbed {
         try (StockClient client = StockClient.connect(leader)) {
             write(client, znodes, (byte) 0);
             follower.kill();
-            FutureTask<Integer> backup = new FutureTask<>(() ->
-                    Http.send(leader.asOperator("/commands/snapshot?streaming=false")).statusCode());
+            FutureTask<Integer> backup =
+                    new FutureTask<>(() -> Http.send(leader.asOperator("/commands/snapshot?streaming=false"))
+                            .statusCode());
             Thread.ofVirtual().start(backup);
             write(client, znodes, (byte) 1);
             assertThat(backup.get()).isEqualTo(200);
@@ -77,10 +77,14 @@ final class FullHeapTest extends OnTestbed {
             Op write = content == 0
                     ? Op.create(path, value, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)
                     : Op.setData(path, value, -1);
-            client.zk().multi(List.of(write), (code, _, _, _) -> {
-                failures.addAndGet(code == 0 ? 0 : 1);
-                slots.release();
-            }, null);
+            client.zk()
+                    .multi(
+                            List.of(write),
+                            (code, _, _, _) -> {
+                                failures.addAndGet(code == 0 ? 0 : 1);
+                                slots.release();
+                            },
+                            null);
         }
         slots.acquire(IN_FLIGHT);
         assertThat(failures).hasValue(0);

@@ -89,8 +89,10 @@ public final class RejoinChecker implements SimulationListener {
             begin(id, recovered.rejoin());
             return;
         }
-        if (server.isRolledBack()
-                || (recovered.currentEpoch() == 0 && recovered.tree().zxid().equals(Zxid.ZERO))) {
+        // A new server may have led an epoch that was never established.
+        boolean isEmpty = recovered.tree().zxid().equals(Zxid.ZERO)
+                && (recovered.currentEpoch() == 0 || !everDamaged.contains(id));
+        if (server.isRolledBack() || isEmpty) {
             // A disk that has written nothing since, not even the marker, is as old or as empty as before.
             admitted.remove(
                     id, new Position(recovered.tree().zxid(), recovered.acceptedEpoch(), recovered.currentEpoch()));

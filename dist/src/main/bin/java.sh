@@ -273,6 +273,8 @@ server_options() {
     jdk/internal/{classfile,constant,loader}; do
     tuning+=("-XX:CompileCommand=CompileThresholdScaling,$package/*.*,10.0")
   done
+  # The processor's AES instructions are used only from fully compiled code. Large TLS records make too few calls for that.
+  tuning+=("-XX:CompileCommand=CompileThresholdScaling,com/sun/crypto/provider/*.*,0.05")
   # A server compiles for about eight seconds of CPU time, and again for each new kind of load. Compiling a large method
   # once instead of into each caller, and not unrolling our short loops, saves a quarter of that.
   # A Java without the optimizing compiler would reject these options.

@@ -50,6 +50,7 @@ export const ELECTIONS = {
     'leader %s 使用 40 位计数器的 zxid，此版本无法读取',
   'the leader sent more txns than fit in memory while the log was being truncated': '截断日志期间，它发送的数据超出了内存限额',
   'the heap of this observer is too small for a tree of %d bytes': '该 observer 的堆内存放不下 %s 字节的数据树',
+  'has no memory for another tree until its own snapshot is written': '自己的快照写完之前，内存放不下另一棵数据树',
   'leader %s has timed out': 'leader %s 没有响应',
   'the epoch is established; reconnects to request a snapshot': 'epoch 已经开始，需要一个快照',
   'needs a snapshot, but %s has no txns and sends none': '需要快照，但 %s 没有任何事务，未发送快照',

@@ -42,12 +42,11 @@ final class HeapFindingsTest {
 
     @Test
     void aRunningServerWithTooSmallAHeapHearsWhatItNeeds() {
-        assertThat(found("3.9.6-quorate-0.1.0", "5000"))
+        assertThat(found("3.9.6-quorate-0.1.0", "3000"))
                 .containsExactly(
-                        "WARNING zk1:2181: Its heap is 5000 MB, and with 10000000 znodes and 1173 MB of paths and"
-                                + " data a server of Quorate needs a heap of 8008 MB, with room for growth and for a snapshot from the"
-                                + " leader.");
-        assertThat(found("3.9.6-quorate-0.1.0", "8008")).isEmpty();
+                        "WARNING zk1:2181: Its heap is 3000 MB, and with 10000000 znodes and 1173 MB of paths and"
+                                + " data a server of Quorate needs a heap of 4020 MB, with room for growth.");
+        assertThat(found("3.9.6-quorate-0.1.0", "4020")).isEmpty();
     }
 
     @Test
@@ -55,14 +54,14 @@ final class HeapFindingsTest {
         String metrics =
                 TEN_MILLION + "zk_memory_used_bytes\t" + (70 << 20) + "\nzk_client_memory_bytes\t" + (10 << 20) + "\n";
 
-        assertThat(found("3.9.6-quorate-0.3.0", "331", metrics)).satisfiesExactly(like("*heap of 332 MB*"));
-        assertThat(found("3.9.6-quorate-0.3.0", "332", metrics)).isEmpty();
+        assertThat(found("3.9.6-quorate-0.3.0", "181", metrics)).satisfiesExactly(like("*heap of 182 MB*"));
+        assertThat(found("3.9.6-quorate-0.3.0", "182", metrics)).isEmpty();
     }
 
     @Test
     void zooKeepersServersAreMeasuredToo() {
-        assertThat(found("3.9.6-0123456789012345678901234567890123456789", "5000"))
-                .satisfiesExactly(like("*a server of Quorate needs a heap of 8008 MB*"));
+        assertThat(found("3.9.6-0123456789012345678901234567890123456789", "3000"))
+                .satisfiesExactly(like("*a server of Quorate needs a heap of 4020 MB*"));
     }
 
     @Test

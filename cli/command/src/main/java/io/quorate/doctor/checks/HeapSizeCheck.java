@@ -45,7 +45,7 @@ public final class HeapSizeCheck {
         /// A sentence without its full stop.
         public String text() {
             return "with " + znodes + " znodes and " + ByteSize.text(bytes) + " of paths and data a server of Quorate "
-                    + need() + ", with room for growth and for a snapshot from the leader";
+                    + need() + ", with room for growth";
         }
 
         public String remedy() {

@@ -44,9 +44,9 @@ public final class Beans implements AutoCloseable {
         this.beanServer = beanServer;
     }
 
-    /// Starts to refresh the beans every second. Initializing JMX at once would delay the server's start.
+    /// Starts to refresh the beans every second.
     public void start() {
-        var _ = scheduler.scheduleWithFixedDelay(this::refresh, 1, 1, TimeUnit.SECONDS);
+        var _ = scheduler.scheduleWithFixedDelay(this::refresh, 0, 1, TimeUnit.SECONDS);
     }
 
     synchronized void refresh() {

@@ -18,6 +18,7 @@ public final class Numbers {
         return Double.toString(rounded(value));
     }
 
+    /// Without `BigDecimal`, whose initialization would delay the first reply to `srvr`.
     public static double rounded(double value) {
         return Math.floor(value * FOUR_DECIMALS + 0.5) / FOUR_DECIMALS;
     }

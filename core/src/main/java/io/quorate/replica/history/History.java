@@ -233,6 +233,7 @@ public final class History {
     /// has arrived, or the old one has been {@linkplain #reload reloaded}, only its {@link Tree#outline} is left.
     public void unload() {
         Invariant.check(pending.isEmpty(), "the tree is needed for the txns up to %s", lastLogged);
+        // The first call searches the znodes, which the outline lacks.
         var _ = holding();
         draft.close();
         tail = null;

@@ -98,8 +98,8 @@ final class UnfinishedSnapshots {
         return connected.contains(evicted.learner) ? evicted.learner : null;
     }
 
-    /// An upper estimate of what the tree no longer shares with the current one. Whatever a txn has added, and
-    /// has not made the tree larger has replaced something.
+    /// An upper estimate of what the tree no longer shares with the current one. If added bytes have not made the tree
+    /// larger, they have replaced something.
     private long retainedBytes(Transfer transfer) {
         long addedBytes = history.addedBytes() - transfer.addedBytes;
         long grownBytes = history.tree().memoryBytes() - transfer.tree.memoryBytes();

@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.model.OpCode;
 import io.quorate.operation.ReadSettings;
 import io.quorate.operation.ResponseMemory;
+import io.quorate.operation.WriteSettings;
 import io.quorate.protocol.client.Request;
 import io.quorate.protocol.client.Requests;
 import io.quorate.protocol.client.ServerMessage;
+import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// While response memory is exhausted, large reads and later requests of the same client are deferred. Other
 /// clients are not affected.
@@ -36,6 +41,7 @@ final class LargeReadThrottleTest {
         };
         ReadSettings reads = new ReadSettings(0, Long.MAX_VALUE, 1024, memory);
         ensemble.service = new ServiceSettings(true, false, NewSessions.GLOBAL, false, Audit.NOTHING, reads, true);
+        ensemble.writes = new WriteSettings(false, false, true);
         ensemble.startServing();
         ensemble.connect(client, 1);
         ensemble.connect(other, 1);
@@ -78,13 +84,26 @@ final class LargeReadThrottleTest {
         ensemble.run(1000);
     }
 
-    @Test
-    void longListsBetweenWritesWaitToo() {
+    private static List<Request> longLists() {
+        Request children = new Request.Watchable(OpCode.GET_CHILDREN, "/many", false);
+        return List.of(
+                children,
+                Requests.multiRead(children),
+                new Request.FilteredList(OpCode.LIST_WITH_STATS_AND_DATA, "/many", false, 0, true, true),
+                new Request.ListRecursive("/", -1),
+                new Request.Multi(
+                        OpCode.MULTI_READ,
+                        Collections.nCopies(1000, new Request.Watchable(OpCode.GET_DATA, "/many", false))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("longLists")
+    void longListsBetweenWritesWaitToo(Request list) {
         createManyChildren();
         ensemble.stuckDisks.add(1L);
         for (int i = 0; i < 100; i++) {
             client.create("/many/more-" + i, 0);
-            client.send(new Request.Watchable(OpCode.GET_CHILDREN, "/many", false));
+            client.send(list);
         }
         ensemble.run(100);
 
@@ -95,6 +114,21 @@ final class LargeReadThrottleTest {
 
         memoryAvailable = true;
         ensemble.run(1000);
+        assertThat(client.inFlight()).isZero();
+    }
+
+    @Test
+    void shortListsDoNotDelayTheWritesBehindThem() {
+        ensemble.stuckDisks.add(1L);
+        for (int i = 0; i < 100; i++) {
+            client.create("/few-" + i, 0);
+            client.send(LISTING);
+        }
+        ensemble.run(100);
+        memoryAvailable = false;
+        ensemble.stuckDisks.clear();
+        ensemble.run(100);
+
         assertThat(client.inFlight()).isZero();
     }
 

@@ -27,8 +27,9 @@ final class LargeReadThrottle {
     /// Smaller responses do not count towards the memory limit.
     private static final long LARGE_RESPONSE_BYTES = 1 << 20;
 
-    /// Reads that are queued behind a write run when it commits, whatever memory is left then.
-    private static final int MAX_QUEUED = 32;
+    /// Reads that are queued behind a write run when it commits, whatever memory is left then. So the longer the queue
+    /// is, the fewer znodes a read may return if it joins the queue. This limits the product of the two.
+    private static final long MAX_QUEUED_ZNODES = 32_000;
 
     private final ResponseMemory memory;
     private final History history;
@@ -56,16 +57,34 @@ final class LargeReadThrottle {
 
     private boolean mustWait(ConnectedClient client, Request request) {
         return switch (request.op()) {
-            case MULTI_READ, FILTERED_LIST, LIST_WITH_STATS_AND_DATA, LIST_RECURSIVE -> !memory.isThere();
+            case MULTI_READ, FILTERED_LIST, LIST_WITH_STATS_AND_DATA, LIST_RECURSIVE ->
+                !memory.isThere() || overfillsQueue(client, request);
             case GET_CHILDREN, GET_CHILDREN2 ->
-                (!memory.isThere() || client.queue().size() >= MAX_QUEUED) && hasManyChildren(request.path());
+                (!memory.isThere() && maxZnodes(request) >= LastList.MIN_CHILDREN) || overfillsQueue(client, request);
             default -> false;
         };
     }
 
-    private boolean hasManyChildren(@Nullable String path) {
+    private boolean overfillsQueue(ConnectedClient client, Request read) {
+        return !client.queue().isEmpty() && client.queue().size() * maxZnodes(read) > MAX_QUEUED_ZNODES;
+    }
+
+    /// The number of znodes that the read would return now, at most.
+    private long maxZnodes(Request read) {
+        return switch (read) {
+            case Request.Multi multi ->
+                multi.operations().stream().mapToLong(this::maxZnodes).sum();
+            case Request.ListRecursive list ->
+                Math.min(Integer.toUnsignedLong(list.limit()), history.tree().znodeCount());
+            case Request.FilteredList list -> childCount(list.path());
+            default ->
+                read.op() == OpCode.GET_CHILDREN || read.op() == OpCode.GET_CHILDREN2 ? childCount(read.path()) : 1;
+        };
+    }
+
+    private int childCount(@Nullable String path) {
         Znode parent = path == null ? null : history.tree().find(path);
-        return parent != null && parent.childCount() >= LastList.MIN_CHILDREN;
+        return parent == null ? 0 : parent.childCount();
     }
 
     /// Passes deferred requests to `handler`, client by client, as long as response memory is available.

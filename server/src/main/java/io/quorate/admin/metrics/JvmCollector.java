@@ -1,7 +1,6 @@
 package io.quorate.admin.metrics;
 
 import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
-import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
@@ -15,25 +14,20 @@ import java.util.regex.Pattern;
 
 /// The JVM's memory, thread and GC metrics. They have the current names of the Prometheus client, and also the
 /// older names that ZooKeeper exports and dashboards use.
-final class JvmCollector implements MultiCollector {
+final class JvmCollector {
     private static final Pattern MEMORY = Pattern.compile("jvm_memory_(pool_)?(used|committed|max|init)_bytes");
 
-    /// A lazy holder: registering the metrics is slow, so it waits for the first scrape.
-    private static final class LazyRegistry {
-        static final PrometheusRegistry ALL = new PrometheusRegistry();
+    /// Registering the metrics is slow. It happens when the first scrape loads this class.
+    private static final PrometheusRegistry REGISTRY = new PrometheusRegistry();
 
-        static {
-            JvmMetrics.builder().register(ALL);
-        }
+    static {
+        JvmMetrics.builder().register(REGISTRY);
     }
 
-    @Override
-    public MetricSnapshots collect() {
-        MetricSnapshots.Builder all = MetricSnapshots.builder();
-        for (MetricSnapshot metric : LazyRegistry.ALL.scrape()) {
-            add(metric, all);
-        }
-        return all.build();
+    private JvmCollector() {}
+
+    static void export(MetricSnapshots.Builder all) {
+        REGISTRY.scrape().forEach(metric -> add(metric, all));
     }
 
     private static void add(MetricSnapshot metric, MetricSnapshots.Builder all) {

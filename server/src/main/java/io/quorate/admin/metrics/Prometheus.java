@@ -2,8 +2,6 @@ package io.quorate.admin.metrics;
 
 import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
 import io.prometheus.metrics.expositionformats.ExpositionFormats;
-import io.prometheus.metrics.model.registry.MultiCollector;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
@@ -64,19 +62,16 @@ public final class Prometheus {
 
     private static final double MICROS_PER_SECOND = TimeUnit.SECONDS.toMicros(1);
 
-    private final PrometheusRegistry registry = new PrometheusRegistry();
     private final ExpositionFormats formats = ExpositionFormats.init();
     private final ServerStats stats;
     private final QuantileWindow window;
+    private final boolean withJvm;
 
     /// @param withJvm whether JVM metrics are included
     public Prometheus(ServerStats stats, QuantileWindow window, boolean withJvm) {
         this.stats = stats;
         this.window = window;
-        registry.register((MultiCollector) this::collect);
-        if (withJvm) {
-            registry.register(new JvmCollector());
-        }
+        this.withJvm = withJvm;
     }
 
     /// Prometheus prefers protobuf when it collects native histograms or creation times, but also accepts text.
@@ -89,21 +84,18 @@ public final class Prometheus {
 
     private MetricSnapshots scrape(Clients clients) {
         MetricSnapshots.Builder snapshots = MetricSnapshots.builder();
-        registry.scrape().forEach(snapshots::metricSnapshot);
+        Connections connections = stats.connections();
+        Monitor.values(stats, connections).forEach((name, series) -> export(name, series, snapshots));
+        snapshots.metricSnapshot(requests(connections.latencies()));
+        snapshots.metricSnapshot(role());
+        if (withJvm) {
+            JvmCollector.export(snapshots);
+        }
         switch (clients) {
             case NONE -> {}
             case WITHOUT_LOGINS -> TopClients.export(Logins.hide(stats.clientLoads()), snapshots);
             case NAMED -> TopClients.export(stats.clientLoads(), snapshots);
         }
-        return snapshots.build();
-    }
-
-    private MetricSnapshots collect() {
-        MetricSnapshots.Builder snapshots = MetricSnapshots.builder();
-        Connections connections = stats.connections();
-        Monitor.values(stats, connections).forEach((name, series) -> export(name, series, snapshots));
-        snapshots.metricSnapshot(requests(connections.latencies()));
-        snapshots.metricSnapshot(role());
         return snapshots.build();
     }
 

@@ -14,6 +14,8 @@ import io.quorate.tree.Tree;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,7 @@ final class AdminPages implements WebHandler {
     private final HttpAuthorizer authorizer;
     private final CanStopPage canStop;
     private final RuleStore rules;
+    private final Set<String> quickPaths;
 
     AdminPages(
             LiveServerStats stats,
@@ -53,6 +56,15 @@ final class AdminPages implements WebHandler {
         this.commands = new HttpCommands(stats);
         this.health = new Health(stats);
         this.prometheus = prometheus;
+        this.quickPaths = commands.quickNames()
+                .map(name -> commandsPath + "/" + name)
+                .filter(path -> pages.stream().noneMatch(extraPages -> extraPages.serves(path)))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    @Override
+    public boolean isQuick(String path) {
+        return quickPaths.contains(path);
     }
 
     @Override

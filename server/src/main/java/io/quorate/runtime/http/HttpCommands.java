@@ -6,6 +6,7 @@ import io.quorate.admin.Json;
 import io.quorate.admin.LoadReport;
 import io.quorate.admin.ServerStats;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The commands of ZooKeeper's HTTP admin server, with the same aliases, fields and layout, and a few more.
@@ -15,6 +16,20 @@ final class HttpCommands {
     static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests";
 
     private static final String ERROR = "error";
+
+    /// These wait neither for the disk, nor for DNS, nor for another thread.
+    private static final List<String> QUICK = List.of(
+            "get_trace_mask",
+            "hash",
+            "initial_configuration",
+            "is_read_only",
+            "leader",
+            "ruok",
+            "set_trace_mask",
+            "system_properties",
+            "voting_view",
+            "watch_summary",
+            "zabstate");
 
     private final ServerStats stats;
     private final List<HttpCommand> all;
@@ -67,6 +82,11 @@ final class HttpCommands {
     /// Returns the primary names in alphabetical order.
     List<String> names() {
         return all.stream().map(HttpCommand::name).toList();
+    }
+
+    /// Returns the names and aliases of the commands that never wait.
+    Stream<String> quickNames() {
+        return QUICK.stream().flatMap(name -> named(name).names().stream());
     }
 
     /// For an unknown name, returns a command that replies with an error.

@@ -10,10 +10,16 @@ import org.jspecify.annotations.Nullable;
 /// Creates a handler for the first request, so that loading its classes is not part of the server's start.
 final class LazyHandler implements WebHandler {
     private final Supplier<WebHandler> factory;
-    private @Nullable WebHandler handler;
+    private volatile @Nullable WebHandler handler;
 
     LazyHandler(Supplier<WebHandler> factory) {
         this.factory = factory;
+    }
+
+    @Override
+    public boolean isQuick(String path) {
+        WebHandler created = handler;
+        return created != null && created.isQuick(path);
     }
 
     @Override
@@ -22,9 +28,11 @@ final class LazyHandler implements WebHandler {
     }
 
     private synchronized WebHandler handler() {
-        if (handler == null) {
-            handler = factory.get();
+        WebHandler created = handler;
+        if (created == null) {
+            created = factory.get();
+            handler = created;
         }
-        return handler;
+        return created;
     }
 }

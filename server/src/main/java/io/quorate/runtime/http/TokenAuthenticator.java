@@ -14,6 +14,11 @@ record TokenAuthenticator(AdminToken token, WebHandler delegate) implements WebH
     private static final Set<String> PUBLIC_PATHS = Set.of("/live", "/ready");
 
     @Override
+    public boolean isQuick(String path) {
+        return delegate.isQuick(path);
+    }
+
+    @Override
     public WebResponse answer(WebRequest request) throws IOException {
         String offered = request.parameters().get("token");
         boolean hasToken = token.isIn(request);

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One HTTP connection. Requests are handled one at a time, each on its own thread; the next is not read until
-/// the reply is complete. Everything else runs on the event loop.
+/// One HTTP connection. Requests are handled one at a time, each on its own thread unless it is quick. The next is not
+/// read until the reply is complete. Everything else runs on the event loop.
 final class WebConnection extends ChannelDuplexHandler {
     private static final Logger LOG = LoggerFactory.getLogger(WebConnection.class);
 
@@ -129,7 +129,11 @@ final class WebConnection extends ChannelDuplexHandler {
     private void begin(Channel channel, HttpRequest request) {
         WebBody requestBody = new WebBody(channel, request);
         body = requestBody;
-        Thread.ofVirtual().name("web").start(() -> answer(channel, request, requestBody));
+        if (!requestBody.hasUnread() && handler.isQuick(path(request))) {
+            answer(channel, request, requestBody);
+        } else {
+            Thread.ofVirtual().name("web").start(() -> answer(channel, request, requestBody));
+        }
     }
 
     /// The next request is read only when the reply is written. A peer that does not read it counts as idle.

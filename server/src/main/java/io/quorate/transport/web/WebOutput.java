@@ -34,6 +34,7 @@ final class WebOutput extends OutputStream {
     private final HttpVersion version;
     private final WebResponse response;
     private final boolean last;
+    private final int pieceBytes;
     private ByteBuf piece = Unpooled.buffer();
 
     /// The latest write; null until the headers are sent.
@@ -46,6 +47,8 @@ final class WebOutput extends OutputStream {
         this.version = version;
         this.response = response;
         this.last = last;
+        // The event loop cannot wait for its own writes.
+        pieceBytes = channel.eventLoop().inEventLoop() ? Integer.MAX_VALUE : PIECE_BYTES;
     }
 
     @Override
@@ -57,10 +60,10 @@ final class WebOutput extends OutputStream {
     public void write(byte[] bytes, int offset, int length) throws IOException {
         int copied = 0;
         while (copied < length) {
-            if (piece.readableBytes() == PIECE_BYTES) {
+            if (piece.readableBytes() == pieceBytes) {
                 flush();
             }
-            int fits = Math.min(length - copied, PIECE_BYTES - piece.readableBytes());
+            int fits = Math.min(length - copied, pieceBytes - piece.readableBytes());
             piece.writeBytes(bytes, offset + copied, fits);
             copied += fits;
         }

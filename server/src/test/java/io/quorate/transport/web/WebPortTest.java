@@ -36,7 +36,17 @@ final class WebPortTest {
     private final CompletableFuture<String> slowMayEnd = new CompletableFuture<>();
 
     @AutoClose
-    private final WebPort web = new WebPort("tests", Encryption.NONE, this::answer);
+    private final WebPort web = new WebPort("tests", Encryption.NONE, new WebHandler() {
+        @Override
+        public boolean isQuick(String path) {
+            return path.equals("/quick");
+        }
+
+        @Override
+        public WebResponse answer(WebRequest request) throws IOException {
+            return WebPortTest.this.answer(request);
+        }
+    });
 
     @AutoClose
     private final HttpClient client = HttpClient.newHttpClient();
@@ -51,6 +61,11 @@ final class WebPortTest {
             case "/length" ->
                 WebResponse.text(
                         200, "text/plain", String.valueOf(request.body().readAllBytes().length));
+            case "/quick" -> {
+                int length = request.body().readAllBytes().length
+                        + Integer.parseInt(request.parameters().get("more"));
+                yield WebResponse.text(200, "text/plain", "#".repeat(length));
+            }
             case "/ignore" -> WebResponse.text(200, "text/plain", "ignored");
             case "/slow" -> {
                 slowBegan.complete(true);
@@ -107,6 +122,23 @@ final class WebPortTest {
         assertThat(many.body()).hasSize(MANY_BYTES);
         assertThat(many.headers().firstValue("x")).contains("y");
         assertThat(many.headers().firstValue("transfer-encoding")).contains("chunked");
+    }
+
+    @Test
+    void aQuickRequestMayHaveALongReplyOrABody() throws Exception {
+        assertThat(get("/quick?more=" + MANY_BYTES).body()).hasSize(MANY_BYTES);
+        HttpRequest post =
+                to("/quick?more=0").POST(BodyPublishers.ofString("body")).build();
+        assertThat(client.send(post, BodyHandlers.ofString()).body()).isEqualTo("####");
+    }
+
+    @Test
+    void manyQuickRequestsMayBePipelined() throws Exception {
+        String request = "GET /quick?more=1 HTTP/1.1\r\n";
+        try (Socket socket = open((request + "\r\n").repeat(99) + request + "Connection: close\r\n\r\n")) {
+            String replies = new String(socket.getInputStream().readAllBytes(), US_ASCII);
+            assertThat(replies.chars().filter(each -> each == '#').count()).isEqualTo(100);
+        }
     }
 
     @Test

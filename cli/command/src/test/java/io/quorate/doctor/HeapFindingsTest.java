@@ -77,4 +77,17 @@ final class HeapFindingsTest {
         assertThat(ServerFiles.sentences(ServerFiles.run(ConfiguredServer.read(config, null, null))))
                 .noneMatch(line -> line.contains("needs a heap"));
     }
+
+    @Test
+    void largeValuesThatFitAreNoFinding(@TempDir Path directory) throws Exception {
+        var server = new ServerFiles(directory.resolve("data"))
+                .txns(1, 1, 600, 50_000)
+                .snapshot();
+        Path config = Files.writeString(
+                directory.resolve("zoo.cfg"), "dataDir=" + server.data + "\nclientPort=0\ntickTime=2000\n");
+        Files.writeString(directory.resolve("zookeeper-env.sh"), "ZK_SERVER_HEAP=100\n");
+
+        assertThat(ServerFiles.sentences(ServerFiles.run(ConfiguredServer.read(config, null, null))))
+                .noneMatch(line -> line.startsWith("WARNING") && line.contains("heap"));
+    }
 }

@@ -23,15 +23,6 @@ public record SnapshotCheck(ConfiguredServer configured, DataFiles folder, Findi
             withoutSnapshot();
         }
         folder.newestGood().ifPresent(this::logBehind);
-        long heap = configured.flags().heapBytes().orElse(ByteSize.DEFAULT_HEAP_BYTES);
-        folder.newestGood()
-                // Without a configuration, the heap is unknown.
-                .filter(newest -> configured.file() != null && newest.sizeBytes() > heap / 4)
-                .ifPresent(newest -> findings.warning(
-                        newest.file(),
-                        "It has " + ByteSize.text(newest.sizeBytes()) + ", and the heap may grow to "
-                                + ByteSize.text(heap) + ": in memory the same data take two to four times as much.",
-                        HeapSizeCheck.setHeap(HeapSizeCheck.megabytes(4 * newest.sizeBytes()) + " or more")));
         many();
     }
 

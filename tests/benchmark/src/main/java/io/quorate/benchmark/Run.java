@@ -18,8 +18,6 @@ final class Run {
     /// The floor is a few loops, which the JVM compiles at once.
     private static final int MAX_FLOOR_WARM_UP_SECONDS = 2;
 
-    private static final List<Quantity> MAIN_QUANTITIES =
-            List.of(Quantity.OPERATIONS, Quantity.TIME, Quantity.QUIET_CPU);
     private static final double MAX_DISAGREEMENT = 0.05;
     private static final int MAX_ROUNDS_FACTOR = 3;
 
@@ -93,7 +91,7 @@ final class Run {
         var summary = new Summary(
                 deployments.stream().map(each -> each.candidate().name()).toList(), measured);
         return summary.rows(step.name()).stream()
-                .filter(row -> MAIN_QUANTITIES.contains(row.quantity()))
+                .filter(row -> step.workload().mainQuantities().contains(row.quantity()))
                 .anyMatch(row -> summary.others().stream()
                         .limit(1)
                         .anyMatch(other -> row.disagreement(summary.first(), other) > MAX_DISAGREEMENT));

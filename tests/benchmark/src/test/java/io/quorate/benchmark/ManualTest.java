@@ -74,7 +74,9 @@ final class ManualTest {
 
     @Test
     void thePublishedFiguresOfARowDivideToItsRatio() throws IOException {
-        List<MatchResult> rows = Pattern.compile("\\| ([0-9,.]+) \\| ([0-9,.]+) \\| ([0-9.]+) \\([0-9.]+ to .*")
+        // The floor may have a column before the ratio.
+        List<MatchResult> rows = Pattern.compile(
+                        "\\| ([0-9,.]+) \\| ([0-9,.]+) (?:\\| [0-9,.]+ )?\\| ([0-9.]+) \\([0-9.]+ to .*")
                 .matcher(Files.readString(Path.of("../../docs/performance.md")))
                 .results()
                 .toList();

@@ -15,11 +15,6 @@ public record Restart(EnsembleSpec spec) implements Workload {
     }
 
     @Override
-    public int maxRounds() {
-        return 3;
-    }
-
-    @Override
     public void warmUp(Deployment deployment, Duration duration) throws IOException {
         deployment.servers(spec);
     }

@@ -22,8 +22,8 @@ public record Snapshots() implements Workload {
     }
 
     @Override
-    public int maxRounds() {
-        return 3;
+    public List<Quantity> mainQuantities() {
+        return List.of(Quantity.P50, Quantity.P999);
     }
 
     @Override

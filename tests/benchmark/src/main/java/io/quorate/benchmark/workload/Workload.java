@@ -3,6 +3,7 @@ package io.quorate.benchmark.workload;
 import io.quorate.benchmark.ensemble.ServerUnderTest;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 
 /// One benchmark case.
 public interface Workload {
@@ -13,6 +14,11 @@ public interface Workload {
     /// Whether this server can run the workload.
     default boolean supports(ServerUnderTest candidate) {
         return candidate instanceof ServerUnderTest.Quorate || candidate instanceof ServerUnderTest.Apache;
+    }
+
+    /// A run adds rounds while the medians of these disagree with their ratio.
+    default List<Quantity> mainQuantities() {
+        return List.of(Quantity.OPERATIONS, Quantity.TIME, Quantity.QUIET_CPU);
     }
 
     /// A limit on the rounds, for slow workloads with stable results.

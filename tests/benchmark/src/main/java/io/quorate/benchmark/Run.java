@@ -79,7 +79,7 @@ final class Run {
         progress.printf("  took %d s; %d min %d s so far%n", elapsed, total / 60, total % 60);
     }
 
-    /// A reader who divides the two figures of a row must get about the row's ratio.
+    /// If the ratio of the medians is not that of a typical round, the machine's speed has changed meanwhile.
     private boolean needsAnotherRound(Step step, int round, List<Sample> measured) {
         if (measured.isEmpty()
                 || round

@@ -30,8 +30,15 @@ record Summary(List<String> candidates, List<Sample> samples) {
             return Spread.of(rounds.getOrDefault(server, List.of()));
         }
 
-        /// Ratios are taken within a round, where the conditions were similar. Skips rounds whose divisor is zero.
+        /// The ratio of the medians, which a reader of the row would compute, and the range of the rounds' ratios.
         Spread ratio(String server, String other) {
+            Spread ofRounds = ratiosOfRounds(server, other);
+            double ofMedians = value(server).median() / value(other).median();
+            return new Spread(ofRounds.min(), Double.isFinite(ofMedians) ? ofMedians : Double.NaN, ofRounds.max());
+        }
+
+        /// Skips rounds whose divisor is zero.
+        private Spread ratiosOfRounds(String server, String other) {
             List<Double> ones = rounds.getOrDefault(server, List.of());
             List<Double> others = rounds.getOrDefault(other, List.of());
             return Spread.of(IntStream.range(0, Math.min(ones.size(), others.size()))
@@ -42,9 +49,8 @@ record Summary(List<String> candidates, List<Sample> samples) {
 
         /// The relative difference between the ratio of the medians and the median of the ratios; NaN without figures.
         double disagreement(String server, String other) {
-            return Math.abs(value(server).median()
-                            / value(other).median()
-                            / ratio(server, other).median()
+            return Math.abs(ratio(server, other).median()
+                            / ratiosOfRounds(server, other).median()
                     - 1);
         }
 

@@ -24,18 +24,18 @@ final class SummaryTest {
     }
 
     @Test
-    void ratiosAreTakenWithinARound() {
+    void theRatioIsThatOfTheMediansAndItsRangeThatOfTheRounds() {
         Summary summary = summary(List.of(10, 40, 30), List.of(20, 40, 120));
         assertThat(summary.row("get-1", Quantity.SERVER_CPU).value("Apache")).isEqualTo(new Spread(20, 40, 120));
         assertThat(summary.text()).isEqualTo("""
                 get-1                               Quorate  ZooKeeper           to ZooKeeper
-                  CPU us/op                            30.0       40.0  0.500 (0.250 to 1.00)
+                  CPU us/op                            30.0       40.0  0.750 (0.250 to 1.00)
                 """);
     }
 
     @Test
     void thereIsNoRatioToZero() {
-        assertThat(summary(List.of(1, 1), List.of(0, 1)).text()).contains("1.00 (1.00 to 1.00)");
+        assertThat(summary(List.of(1, 1, 1), List.of(0, 1, 1)).text()).contains("1.00 (1.00 to 1.00)");
     }
 
     @Test

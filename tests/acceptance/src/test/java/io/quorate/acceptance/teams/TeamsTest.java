@@ -185,6 +185,7 @@ final class TeamsTest extends OnTestbed {
     }
 
     @Test
+    @Tag("long")
     void anEnsembleGetsTlsStepByStep() throws Exception {
         Ensemble ensemble = testbed.ensemble(3, Map.of()).start();
         var admin = Administrator.enable(testbed, ensemble.connectString(), ensemble.member(1));
@@ -235,6 +236,7 @@ final class TeamsTest extends OnTestbed {
     }
 
     @Test
+    @Tag("long")
     void usersWaitForTheLastZooKeeperAndBarTheWayBack() throws Exception {
         Ensemble ensemble = testbed.ensemble(List.of(Flavor.QUORATE, Flavor.QUORATE, Flavor.APACHE), Map.of())
                 .startLedBy(2);

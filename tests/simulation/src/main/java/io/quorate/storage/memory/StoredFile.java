@@ -90,7 +90,7 @@ final class StoredFile {
         int seenSize = size;
         setDurableSize(unsynced.keeps(random) ? seenSize : durableSize);
         for (int sector = dirty.nextSetBit(0); sector >= 0; sector = dirty.nextSetBit(sector + 1)) {
-            if (unsynced.keeps(random)) {
+            if (unsynced.keeps(random) || (unsynced == Unsynced.EITHER && differsInOneBit(sector))) {
                 copySector(sector);
             }
         }
@@ -98,6 +98,16 @@ final class StoredFile {
         size = durableSize;
         content = durable;
         isShared = true;
+    }
+
+    /// No reader could tell the loss of such a sector from a {@link #flip}, which is damage and not a crash.
+    private boolean differsInOneBit(int sector) {
+        int end = Math.min((sector + 1) * SECTOR_BYTES, Math.min(size, durableSize));
+        int bits = 0;
+        for (int i = sector * SECTOR_BYTES; i < end && bits < 2; i++) {
+            bits += Integer.bitCount((content[i] ^ durable[i]) & 0xFF);
+        }
+        return bits == 1;
     }
 
     StoredFile copy() {

@@ -64,7 +64,8 @@ public record Answer(
     /// Without the details that change while the server tries to lead.
     Answer asCandidate() {
         HistorySummary end = HistorySummary.ofVote(history.epoch(), history.last());
-        return new Answer(server, end, lineage.withOrigin(lineage.origin(), 0), isZooKeeper, epochs);
+        Lineage steady = lineage.awaitsFirstLeader() ? lineage : lineage.withOrigin(lineage.origin(), 0);
+        return new Answer(server, end, steady, isZooKeeper, epochs);
     }
 
     /// False for a server that fits every history.

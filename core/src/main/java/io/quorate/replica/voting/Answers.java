@@ -4,6 +4,7 @@ import io.quorate.model.ServerId;
 import io.quorate.protocol.peer.ElectionNotification;
 import io.quorate.protocol.peer.ServerState;
 import io.quorate.replica.membership.Membership;
+import io.quorate.zab.quorum.Configurations;
 import io.quorate.zab.quorum.EnsembleConfig;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -98,12 +99,16 @@ final class Answers {
                 .toList();
     }
 
-    /// The side of a leader that has a quorum; empty if there is none.
+    /// The side of a leader that has a quorum; empty if there is none. A server with another history has not learned
+    /// of new voters, so it knows such a leader only from its followers.
     ///
     /// @param hasOracle whether a leader needs no second voter
     List<Answer> servingSide(boolean hasOracle) {
-        return voters(peer -> peer.state() == ServerState.LEADING).stream()
-                .map(leader -> sideOf(leader.server()))
+        Configurations configurations = membership.configurations();
+        return peers.values().stream()
+                .filter(peer -> peer.state() == ServerState.LEADING
+                        || (peer.state() == ServerState.FOLLOWING && !configurations.isVoter(peer.leader())))
+                .map(peer -> sideOf(peer.leader()))
                 .filter(side -> !side.isEmpty() && (hasOracle || isQuorum(side)))
                 .findFirst()
                 .orElse(List.of());

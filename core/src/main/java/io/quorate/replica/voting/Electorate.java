@@ -20,6 +20,19 @@ record Electorate(Configurations configurations, Set<ServerId> formerVoters, Lis
                 && isQuorum(elector -> votesWith(elector, candidate) || acceptsOffer(elector, candidate));
     }
 
+    /// Whether an election can end. The votes pass to a better copy, which may be foreign to some of the electors.
+    boolean hasWinner() {
+        return voters.stream()
+                .filter(candidate -> voters.stream().noneMatch(other -> outvotes(other, candidate)))
+                .anyMatch(this::canElect);
+    }
+
+    private boolean outvotes(Answer voter, Answer candidate) {
+        return configurations.current().mayLead(voter.server())
+                && votesWith(voter, candidate)
+                && voter.history().isBeyond(candidate.history());
+    }
+
     /// Whether a history without writes must stop, because a voter has another one with writes. A server that merely
     /// lags behind the first write goes on.
     boolean yields(Answer voter) {

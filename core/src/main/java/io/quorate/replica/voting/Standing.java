@@ -69,6 +69,7 @@ public final class Standing {
     private @Nullable Configurations reviewedWith;
     private boolean hasNews;
     private boolean isServing;
+    private boolean isBroadcasting;
     private boolean hasWrongTree;
 
     public Standing(
@@ -261,8 +262,8 @@ public final class Standing {
             if (own.lineage().id() == 0) {
                 own.name(answers.sideOf(election.vote().leader()), isLeading);
             }
-            // An observer would not learn that a wait has ended.
-            impasse = isVoter(self) ? verdicts.whileServing() : null;
+            // An observer would not learn that a wait has ended. Before the broadcast, the quorum may yet fail.
+            impasse = isVoter(self) && isBroadcasting ? verdicts.whileServing() : null;
         }
         if (impasse == null && hasWrongTree && isLooking) {
             impasse = new Impasse(Impasse.Cause.WRONG_TREE, List.of(self), self, history.lastLogged());
@@ -325,6 +326,7 @@ public final class Standing {
 
     public void onNewRole(FailoverSettings failover) {
         isServing = false;
+        isBroadcasting = false;
         hasNews = true;
         announcer.setHeartbeat(failover);
     }
@@ -359,6 +361,8 @@ public final class Standing {
     /// Call after each step of the broadcast phase. Without an election, the others would not get a changed report.
     @SuppressWarnings("ReferenceEquality") // configurations and reports are immutable, and are replaced
     public void onBroadcasting() {
+        hasNews |= !isBroadcasting;
+        isBroadcasting = true;
         if (reviewedWith != membership.configurations()) {
             reviewedWith = membership.configurations();
             own.onMembers();

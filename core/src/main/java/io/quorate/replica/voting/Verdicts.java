@@ -130,7 +130,7 @@ record Verdicts(
         List<Answer> looking = answers.votersWith(
                 own.answer(isDisputed()), peer -> peer.isLooking() && membership.hasVotersOf(peer.config()));
         if (!configurations.isQuorum(Answers.serversOf(looking))
-                || looking.stream().anyMatch(electorate(looking)::canElect)) {
+                || electorate(looking).hasWinner()) {
             return null;
         }
         RollCall call = new RollCall(configurations, looking, mayStartEmpty);

@@ -76,6 +76,8 @@ final class RandomOperatorTest {
                 8000745,
                 961486506227L,
                 483949801803L,
+                483949803314L,
+                483949804063L,
                 1492927900071L
             })
     void seedsThatHaveFailedKeepTheRules(long seed) throws InterruptedException {

@@ -2,6 +2,7 @@ package io.quorate.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.simulation.operator.Members;
 import io.quorate.simulation.operator.Site.Advice;
 import io.quorate.simulation.operator.Software;
 import java.util.List;
@@ -202,5 +203,25 @@ final class RestoredBackupScenarioTest {
         ensemble.runAlone(1);
 
         ensemble.assertServe(Set.of(1), 1, 2, 3);
+    }
+
+    @Test
+    void aRestoredServerNamesTheWaitAlthoughItsListLacksTheLeader() {
+        var four = new Members(List.of(1, 2, 3, 4), List.of());
+        var operator = new ScriptedOperator(false).begun();
+        IntConsumer backup = operator.backUpAndWrite();
+        operator.stop(1, 2, 3);
+        four.all().forEach(server -> operator.site.configure(server, four));
+        operator.serve(1, 2, 3, 4);
+        operator.stop(1, 2, 3, 4);
+        operator.serve(2, 3, 4);
+
+        operator.fill(backup, 1);
+        operator.site.configure(1, ScriptedOperator.THREE);
+        operator.rejoin(1);
+
+        operator.stop(1);
+        operator.site.configure(1, four);
+        operator.assertServe(Set.of(1, 2), 1, 2, 3, 4);
     }
 }

@@ -49,7 +49,8 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
     private final Map<SessionId, Long> deadlines = new HashMap<>();
     private final Map<Resumption, ArrayDeque<Decision>> decisions = new HashMap<>();
 
-    /// A connect request renews its session even if the client leaves before the reply.
+    /// A connect request renews its session even if the client leaves before the reply. A shorter timeout does not
+    /// shorten the time that the session had left.
     private final Map<SessionId, Long> mayLiveUntil = new HashMap<>();
 
     /// Whether the server may have expiry times of a former leader.
@@ -182,6 +183,7 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
                 checkAlive(server, session, decision);
                 long deadline = decision.atNanos() + TimeUnit.MILLISECONDS.toNanos(conversation.timeoutMillis());
                 boolean isLatestActivity = decision.atNanos() == nowNanos;
+                keepRemainingTime(session);
                 deadlines.computeIfPresent(
                         session, (_, known) -> isLatestActivity ? deadline : Math.max(known, deadline));
             }
@@ -226,7 +228,15 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
     }
 
     private void touch(SessionId session, int timeoutMillis) {
+        keepRemainingTime(session);
         deadlines.replace(session, deadline(timeoutMillis));
+    }
+
+    private void keepRemainingTime(SessionId session) {
+        Long deadline = deadlines.get(session);
+        if (deadline != null) {
+            mayLiveUntil.merge(session, deadline, Math::max);
+        }
     }
 
     private void links(ServerId id, Event event, List<Effect> effects) {
@@ -306,7 +316,7 @@ final class ExpiryChecker implements SimulationListener, ConnectionTracker.Hands
             server.tree().sessions().keys().forEach(session -> {
                 Long notBefore = deadlines.get(session);
                 long renewedUntil = mayLiveUntil.getOrDefault(session, Long.MIN_VALUE);
-                if (notBefore != null && notBefore.equals(inheritedDeadlines.get(session))) {
+                if (inheritedDeadlines.containsKey(session)) {
                     renewedUntil = Math.max(renewedUntil, ledAtNanos + inheritedNanos.getOrDefault(session, 0L));
                 }
                 if (notBefore != null && Math.max(notBefore, renewedUntil) + graceNanos < nowNanos) {

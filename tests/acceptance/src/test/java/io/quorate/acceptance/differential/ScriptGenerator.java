@@ -95,7 +95,9 @@ final class ScriptGenerator {
             case 2, 3 -> new Step.Reconnect(session, arguments.oneOf(List.of(Handshake.values())));
             case 4, 5 -> ask(session, requests.setWatches());
             case 6 ->
-                arguments.oneIn(8) ? new Step.Expire(session) : ask(session, new Request.Bare(OpCode.CLOSE_SESSION));
+                arguments.oneIn(8)
+                        ? new Step.Expire(session, arguments.oneOf(List.of("/d/b", "/d/a/x")))
+                        : ask(session, new Request.Bare(OpCode.CLOSE_SESSION));
             case 7 ->
                 arguments.oneIn(3)
                         ? new Step.SendGarbage(session, arguments.oneOf(GARBAGE))

@@ -1,5 +1,6 @@
 package io.quorate.acceptance.differential;
 
+import io.quorate.model.Acl;
 import io.quorate.model.OpCode;
 import io.quorate.protocol.client.Request;
 import java.io.IOException;
@@ -103,10 +104,10 @@ final class ScriptRun {
                 client.readEvents();
                 client.reconnect(handshake);
             }
-            case Step.Expire _ -> {
-                client.connect();
+            case Step.Expire(int _, String path) -> {
                 client.readEvents();
-                expire(client);
+                end(client);
+                expire(client, path);
             }
             case Step.SendGarbage(int _, String hex) -> {
                 client.connect();
@@ -120,10 +121,11 @@ final class ScriptRun {
                 step.session(), number -> new SessionClient(number, server.port(), normalizer, transcript));
     }
 
-    private void expire(SessionClient client) throws IOException {
-        long before = server.askLastZxid();
-        client.shortenTimeout();
-        server.awaitZxidAfter(before);
+    /// It takes a new session, because with Quorate a shorter timeout does not shorten the time that a session has
+    /// left.
+    private void expire(SessionClient client, String path) throws IOException {
+        var ephemeral = new Request.Create(OpCode.CREATE, path, new byte[0], List.copyOf(Acl.OPEN), 1, 0);
+        server.awaitZxidAfter(client.abandonAfter(List.of(AUTHENTICATE, Frame.of(ephemeral))));
         transcript.add(TranscriptLine.of("expired at zxid=" + normalizer.zxid(server.lastZxid())));
     }
 }

@@ -55,7 +55,7 @@ final class ServerUnderTest implements AutoCloseable {
         return lastZxid;
     }
 
-    long askLastZxid() throws IOException {
+    private long askLastZxid() throws IOException {
         ask(new Request.Bare(OpCode.PING));
         return lastZxid;
     }

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class SessionClient {
     static final int REPLY_TIMEOUT_MILLIS = 5_000;
 
+    private static final int SHORT_TIMEOUT_MILLIS = 1_500;
     private static final byte[] NO_PASSWORD = new byte[16];
     private static final Frame PING = Frame.of(new Request.Bare(OpCode.PING));
 
@@ -170,11 +171,15 @@ final class SessionClient {
         read(current, Map.of(), Integer.MAX_VALUE);
     }
 
-    /// Reconnects with a negative session timeout, which the server raises to its minimum, and disconnects, so that
-    /// the session expires soon.
-    void shortenTimeout() throws IOException {
-        reconnect(new ConnectRequest(0, new Zxid(seen), -5, session, password, true, false));
+    /// Opens a new session with a short timeout, sends a batch, and disconnects.
+    ///
+    /// @return the zxid of the last reply
+    long abandonAfter(List<Frame> frames) throws IOException {
+        reconnect(
+                new ConnectRequest(0, new Zxid(seen), SHORT_TIMEOUT_MILLIS, SessionId.NONE, NO_PASSWORD, true, false));
+        ask(frames);
         disconnect();
+        return seen;
     }
 
     void disconnect() throws IOException {

@@ -15,8 +15,8 @@ sealed interface Step {
     /// Closes the current connection, if any, and reconnects with the given handshake.
     record Reconnect(int session, Handshake handshake) implements Step {}
 
-    /// Sends nothing until the session has expired.
-    record Expire(int session) implements Step {}
+    /// Replaces the session by one that creates an ephemeral znode, and then sends nothing until it has expired.
+    record Expire(int session, String path) implements Step {}
 
     /// Sends bytes that are not a valid frame.
     record SendGarbage(int session, String hex) implements Step {}

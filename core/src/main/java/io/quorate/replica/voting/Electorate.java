@@ -28,7 +28,8 @@ record Electorate(Configurations configurations, Set<ServerId> formerVoters, Lis
     }
 
     private boolean outvotes(Answer voter, Answer candidate) {
-        return configurations.current().mayLead(voter.server())
+        return candidate.hasHistory()
+                && configurations.current().mayLead(voter.server())
                 && votesWith(voter, candidate)
                 && voter.history().isBeyond(candidate.history());
     }

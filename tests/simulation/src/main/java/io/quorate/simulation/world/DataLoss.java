@@ -350,10 +350,8 @@ public final class DataLoss {
         return mayHaveLostMajority;
     }
 
-    /// A server that has never joined has no vote beside one with data, even if it has not noticed that yet.
     public boolean isIntactQuorumOf(EnsembleConfig config) {
-        return config.isQuorum(ids(machine ->
-                mayVote(machine) && (!machine.isUp() || machine.status().epoch() > 0)));
+        return config.isQuorum(ids(DataLoss::mayVote));
     }
 
     /// Whether so many servers cannot vote that only a recovery helps.

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Writes `costs.md`, which shows the cost of settings in one table per workload. Each variant is compared with the
-/// same server with default settings in the same round.
+/// same server with default settings.
 final class CostPage {
     /// Only the first quantities of a workload are shown: throughput and CPU time.
     private static final int QUANTITIES = 2;
@@ -21,7 +21,7 @@ final class CostPage {
                 # What settings cost
 
                 The first row of a table has the figures of a server with default settings. The other rows have factors: 1.40 of CPU
-                time means 40 %% more with this setting. Factors are medians of the rounds, with the smallest and the largest in
+                time means 40 %% more with this setting. Factors divide the medians of the rounds, with the smallest and the largest in
                 brackets. ZooKeeper serves TLS through Netty, which it does not use otherwise: its factors include that change.
 
                 In a checkout, `./quorate bench --costs` measures this ([how](benchmark.md#what-settings-cost)).

@@ -15,7 +15,7 @@ final class CostPageTest {
     private static final Step WORK = Steps.ALL.getFirst();
 
     @Test
-    void eachServerIsComparedWithItselfWithinARound() {
+    void eachServerIsComparedWithItself() {
         var samples = new ArrayList<Sample>();
         for (int round = 1; round <= 2; round++) {
             samples.add(sample("Quorate", round, 100 * round));
@@ -32,7 +32,7 @@ final class CostPageTest {
                         | --- | --- | --- |
                         | default | 150 | 10.0 |
                         | `a=1` | 0.500 (0.500 to 0.500) | 0.400 (0.400 to 0.400) |
-                        | `b=1` | 1.50 (1.00 to 2.00) |  |
+                        | `b=1` | 1.33 (1.00 to 2.00) |  |
                         """);
     }
 

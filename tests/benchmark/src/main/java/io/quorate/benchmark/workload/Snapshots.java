@@ -11,10 +11,11 @@ public record Snapshots() implements Workload {
     private static final SteadyLoad WRITES = new SteadyLoad(
             Traffic.SET, new ClientLayout(EnsembleSpec.LARGE_TREE, 50, 200, ClientLayout.Placement.LEADER));
 
-    /// By default a server takes a snapshot after 50,000 to 100,000 txns.
-    private static final int PER_SECOND = 20_000;
+    /// By default a server takes a snapshot after 50,000 to 100,000 txns. A higher rate saturates ZooKeeper on a slow
+    /// machine, and its latency is then that of the queue.
+    private static final int PER_SECOND = 5_000;
 
-    private static final Duration LONG_ENOUGH = Duration.ofSeconds(10);
+    private static final Duration LONG_ENOUGH = Duration.ofSeconds(25);
 
     @Override
     public String description() {

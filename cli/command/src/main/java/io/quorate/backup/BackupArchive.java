@@ -8,9 +8,11 @@ import io.quorate.storage.RestrictedFiles;
 import io.quorate.storage.directory.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The backup of one ensemble, in chapters, each with a history without gaps.
@@ -56,6 +58,28 @@ record BackupArchive(Path directory) implements StoredHistory {
             }
         }
         return null;
+    }
+
+    /// Servers that came back empty or with damaged files are backed up too, and their state is then the newest.
+    ///
+    /// @throws CommandException if the newest chapter begins before the end of an older one
+    void requireOneEnd() throws IOException {
+        List<Span> spans = new ArrayList<>();
+        for (Chapter chapter : chapters()) {
+            try {
+                Optional.ofNullable(chapter.index().span()).ifPresent(spans::add);
+            } catch (CommandException ignored) {
+                // A damaged chapter is no choice.
+            }
+        }
+        for (Span older : spans.reversed().stream().skip(1).toList()) {
+            Span newest = spans.getLast();
+            if (older.last().isAfter(newest.first())) {
+                throw new CommandException("Nothing was changed: the servers' data went back from " + older.end()
+                        + " to " + newest.beginning() + ". For the state before that, add --at "
+                        + Instant.ofEpochMilli(older.untilMillis()) + ". For the newest state, add --at end.");
+            }
+        }
     }
 
     @Override

@@ -62,7 +62,7 @@ interface BackupSource {
         if (!server.isEnsemble() && server.servers().size() <= 1 && data != null) {
             ServerHistory files = ServerHistory.in(data, server.log());
             if (!files.isEmpty()) {
-                return (archive, follow) -> new StandaloneBackup(archive, files, report).write(follow);
+                return (archive, follow) -> new StandaloneBackup(archive, server, files, report).write(follow);
             }
         }
         if (server.servers().isEmpty()) {

@@ -141,6 +141,9 @@ public final class RestoreCommand extends Subcommand {
             ConfiguredMembers.checked(config).ifPresent(servers::add);
         }
         StoredHistory history = StoredHistory.at(directory, log);
+        if (at == null && before == null && history instanceof BackupArchive archive) {
+            archive.requireOneEnd();
+        }
         try (ProgressLine progress = ProgressLine.onTerminal()) {
             RestoredState state = history.stateAt(moment, progress);
             progress.hide();
@@ -153,7 +156,7 @@ public final class RestoreCommand extends Subcommand {
             long firstEpoch = firstEpoch(Math.max(history.highestEpoch(), zxid.epoch()), floor, restoresAll);
             // The zxid is above the backup's history, so no server replays that log on top of the restored
             // tree or sends it a DIFF. The zxid's counter distinguishes restores to different points in time.
-            Tree restored = state.tree().withZxid(Zxid.of(firstEpoch, zxid.counter()));
+            Tree restored = withOwnMembers(state.tree(), servers).withZxid(Zxid.of(firstEpoch, zxid.counter()));
             ServingEnsemble ensemble = new ServingEnsemble(running.servingQuorum());
             if (ensemble.mayStemFrom(restored.zxid())) {
                 // These members have gone on from this very restore.
@@ -184,6 +187,12 @@ public final class RestoreCommand extends Subcommand {
             }
             state.shortfall(moment).ifPresent(this::warn);
         }
+    }
+
+    /// A member replaces the backup's member list when it starts. A standalone server would keep the list, and Curator
+    /// would follow it to the ensemble of the backup.
+    private static Tree withOwnMembers(Tree tree, List<ServerConfig> members) {
+        return members.isEmpty() && !tree.configText().isEmpty() ? tree.withConfig("", 0, 0) : tree;
     }
 
     private RunningMembers runningMembers(List<RestoreTarget> targets, List<Long> newIds, List<ServerConfig> servers)

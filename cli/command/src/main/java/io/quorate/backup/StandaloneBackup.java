@@ -2,14 +2,17 @@ package io.quorate.backup;
 
 import io.quorate.command.CommandException;
 import io.quorate.command.PointInTime;
+import io.quorate.installation.ConfiguredServer;
 import io.quorate.model.Zxid;
 import io.quorate.protocol.txn.LoggedTxn;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Copies the history of a standalone server from its files, as it has no quorum port. Such a server commits all that
@@ -24,6 +27,7 @@ final class StandaloneBackup {
     private static final int ATTEMPTS = 3;
 
     private final ArchiveWriter archive;
+    private final ConfiguredServer server;
     private final ServerHistory files;
     private final BackupReport report;
 
@@ -32,8 +36,9 @@ final class StandaloneBackup {
 
     private @Nullable String fault;
 
-    StandaloneBackup(ArchiveWriter archive, ServerHistory files, BackupReport report) {
+    StandaloneBackup(ArchiveWriter archive, ConfiguredServer server, ServerHistory files, BackupReport report) {
         this.archive = archive;
+        this.server = server;
         this.files = files;
         this.report = report;
     }
@@ -51,6 +56,19 @@ final class StandaloneBackup {
                 return archive.chapter().last();
             }
             Thread.sleep(MIN_PAUSE.plusNanos(PAUSE_FACTOR * (System.nanoTime() - beganNanos)));
+            requireSameDirectories();
+        }
+    }
+
+    /// The former files would pass for those of a server without writes.
+    private void requireSameDirectories() throws IOException {
+        Path file = server.file();
+        ConfiguredServer now = file == null ? server : ConfiguredServer.read(file, null, null);
+        if (!Stream.of("dataDir", "dataLogDir")
+                .allMatch(key ->
+                        Objects.equals(now.entries().get(key), server.entries().get(key)))) {
+            throw new CommandException(
+                    "The backup has stopped, as " + file + " now names other directories. Start it again.");
         }
     }
 

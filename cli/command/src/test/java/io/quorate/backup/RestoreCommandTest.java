@@ -98,6 +98,19 @@ final class RestoreCommandTest {
     }
 
     @Test
+    void aStandaloneCloneDoesNotNameTheMembersOfTheBackup() throws IOException {
+        String members = "server.1=production:2888:3888:participant;production:2181\nversion=100000000";
+        Chapter _ = chapter(1, history.states().get(2).withConfig(members, 1L << 32, 0), 25, List.of());
+        Path data = directory.resolve("staging");
+        Path config = Files.writeString(directory.resolve("zoo.cfg"), "clientPort=1\ndataDir=" + data + "\n");
+
+        String _ = Tool.restore(archive(), "--config", config, "--myid", 1).succeeded();
+
+        assertThat(Tool.load(data, data).find("/a2")).isNotNull();
+        assertThat(Tool.load(data, data).configText()).isEmpty();
+    }
+
+    @Test
     void aMomentIsFoundInItsChapterOrRefusedWithTheNearest() throws IOException {
         Chapter _ = chapter(1, history.states().get(2), 25, history.txns(3, 4));
         Chapter _ = chapter(2, history.states().get(7), 75, List.of());

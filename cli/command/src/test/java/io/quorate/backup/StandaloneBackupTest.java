@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooKeeper;
@@ -91,6 +92,40 @@ final class StandaloneBackupTest extends AtApacheServer {
         assertThat(restored(archive(), "end").find("/theirs")).isNotNull();
         assertThat(restored(archive().resolve("chapter-1"), "end").find("/ours"))
                 .isNotNull();
+    }
+
+    @Test
+    void theStateOfAServerThatCameBackEmptyIsNotRestoredByDefault() throws Exception {
+        Stat _ = create(server, "/ours");
+        String _ = backUp(files()).succeeded();
+        try (var _ = new ApacheServer(directory.resolve("empty"))) {
+            String _ = backUp(directory.resolve("empty")).succeeded();
+        }
+
+        String refusal =
+                Tool.restore(archive(), "--to", directory.resolve("new")).refused();
+
+        String advised = refusal.replaceFirst("(?s).*before that, add --at (\\S+)\\. .*", "$1");
+        assertThat(restored(archive(), advised).find("/ours")).isNotNull();
+        assertThat(restored(archive(), "end").find("/ours")).isNull();
+    }
+
+    @Test
+    void aContinuousBackupStopsWhenTheServerGetsAnotherDirectory() throws Exception {
+        Stat _ = create(server, "/first");
+        var following = new FutureTask<>(() -> backUp(files(), "--follow"));
+        Thread thread = Thread.ofVirtual().start(following);
+        try {
+            while (!Files.exists(archive().resolve("chapter-1/index")) && thread.isAlive()) {
+                Thread.sleep(10);
+            }
+
+            Files.writeString(directory.resolve("zoo.cfg"), "clientPort=1\ndataDir=/mnt/new\n");
+
+            assertThat(following.get().err()).contains("now names other directories");
+        } finally {
+            thread.interrupt();
+        }
     }
 
     @Test

@@ -48,7 +48,7 @@ final class DirectoryLocks {
         if (lock == null) {
             throw new StorageFailure(
                     Kind.DIRECTORY,
-                    directory + " is in use by another server, which holds the lock " + DataDirectory.LOCK);
+                    directory + " is in use by another server or command, which holds the lock " + DataDirectory.LOCK);
         }
         locks.add(lock);
     }

@@ -139,13 +139,14 @@ public final class Presence extends Recipe<Void> {
         });
     }
 
+    /// @param reply to the deletion, or to the read before it
     private void onDeleted(Reply reply) {
         if (isRejected(reply)) {
             // Consumers would call the instance for as long as the session lasts, so keep trying.
             removed.complete(null);
             pause(link.clock.heartbeatNanos());
-        } else {
-            endUnlessTemporary(reply);
+        } else if (!reply.isTemporary()) {
+            end();
         }
     }
 
@@ -158,7 +159,7 @@ public final class Presence extends Recipe<Void> {
             if (reply.body() instanceof Response.StatOnly(Stat stat) && sessions.contains(stat.ephemeralOwner())) {
                 next = Next.DELETE;
             } else {
-                endUnlessTemporary(reply);
+                onDeleted(reply);
             }
         });
     }
@@ -221,12 +222,6 @@ public final class Presence extends Recipe<Void> {
     void onClosed() {
         super.onClosed();
         end();
-    }
-
-    private void endUnlessTemporary(Reply reply) {
-        if (!reply.isTemporary()) {
-            end();
-        }
     }
 
     private void end() {

@@ -56,7 +56,8 @@ final class Create {
         if (error == ErrorCode.OK) {
             error = ZooKeeperLimits.isMalformedQuota(path, request.data())
                     ? ErrorCode.BAD_ARGUMENTS
-                    : QuotaCheck.checkCreate(path, request.data(), ephemeral, context);
+                    : QuotaCheck.checkCreate(
+                            path, request.data(), ephemeral || request.op() == OpCode.CREATE_CONTAINER, context);
         }
         long ttl = mode.hasTtl() ? request.ttlMillis() : 0;
         // The counter counts only creations, so a sequence number is never reused.

@@ -16,16 +16,20 @@ import org.jspecify.annotations.Nullable;
 final class QuotaCheck {
     private static final long NONE = -1;
 
+    /// How far a team may exceed a limit, so that it can still fail over. Updates cannot use all of it.
+    private static final int RESERVE_PERCENT = 10;
+
     private QuotaCheck() {}
 
-    static ErrorCode checkCreate(String path, byte @Nullable [] data, boolean isEphemeral, WriteContext context) {
-        return check(path, 1, length(data), isEphemeral, context);
+    /// @param isTemporary whether the znode is ephemeral or a container, which is what locks and elections create
+    static ErrorCode checkCreate(String path, byte @Nullable [] data, boolean isTemporary, WriteContext context) {
+        return check(path, 1, length(data), isTemporary ? RESERVE_PERCENT : 0, context);
     }
 
     /// A write that keeps the data length always passes. One that shortens the data is rejected if the usage
     /// would still exceed the limit.
     static ErrorCode checkSetData(String path, int bytesBefore, byte @Nullable [] data, WriteContext context) {
-        return check(path, 0, length(data) - bytesBefore, true, context);
+        return check(path, 0, length(data) - bytesBefore, RESERVE_PERCENT / 2, context);
     }
 
     private static int length(byte @Nullable [] data) {
@@ -33,13 +37,14 @@ final class QuotaCheck {
     }
 
     private static ErrorCode check(
-            String path, int countDelta, long bytesDelta, boolean usesReserve, WriteContext context) {
+            String path, int countDelta, long bytesDelta, int reservePercent, WriteContext context) {
         Quota quota = context.tree().quotaOf(path);
         if (quota == null) {
             return ErrorCode.OK;
         }
         ProtectedSubtree team = context.tree().policy().subtreeOf(path);
-        var write = new Write(countDelta, team != null && bytesDelta < 0 ? 0 : bytesDelta, team != null && usesReserve);
+        var write = new Write(
+                countDelta, team != null && bytesDelta < 0 ? 0 : bytesDelta, team != null ? reservePercent : 0);
         boolean rejected = exceeds(quota, write, context)
                 && (context.writes().enforceQuota() || (team != null && team.isEnforced()))
                 && (team != null
@@ -53,8 +58,7 @@ final class QuotaCheck {
         return team == null ? ErrorCode.QUOTA_EXCEEDED : Growth.ERROR;
     }
 
-    /// @param usesReserve whether it may exceed a limit by a tenth, so that a full team can still fail over
-    private record Write(int countDelta, long bytesDelta, boolean usesReserve) {}
+    private record Write(int countDelta, long bytesDelta, int reservePercent) {}
 
     private static boolean exceeds(@Nullable Quota quota, Write write, WriteContext context) {
         if (quota == null) {
@@ -99,6 +103,6 @@ final class QuotaCheck {
                                 hard ? "hard" : "soft",
                                 dimension.limitName,
                                 limit));
-        return hard && (!write.usesReserve || newUsage - limit > Math.ceilDiv(limit, 10));
+        return hard && newUsage - limit > Math.ceil((double) limit * write.reservePercent / 100);
     }
 }

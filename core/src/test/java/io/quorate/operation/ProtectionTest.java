@@ -239,17 +239,11 @@ final class ProtectionTest {
         assertThat(read(server, OWNER, OpCode.GET_DATA, "/teams/payroll")).isEqualTo(ErrorCode.NO_AUTH);
     }
 
-    @Test
-    void aTeamCanChangeNeitherThePolicyNorItsQuotaAndFailsAtItWithAnErrorThatEveryClientKnows() {
-        InMemoryServer server = server(policy(true), true)
+    private static InMemoryServer limited(String limits) {
+        return server(policy(true), true)
                 .create("/zookeeper/quota/kafka")
                 .execute(new Request.Create(
-                        OpCode.CREATE,
-                        Quota.limitsPath("/kafka"),
-                        "countHardLimit=2".getBytes(UTF_8),
-                        List.copyOf(Acl.OPEN),
-                        0,
-                        0))
+                        OpCode.CREATE, Quota.limitsPath("/kafka"), limits.getBytes(UTF_8), List.copyOf(Acl.OPEN), 0, 0))
                 .execute(new Request.Create(
                         OpCode.CREATE,
                         Quota.usagePath("/kafka"),
@@ -257,6 +251,24 @@ final class ProtectionTest {
                         List.copyOf(Acl.OPEN),
                         0,
                         0));
+    }
+
+    @Test
+    void aFullTeamCanCreateTheZnodesOfAnElection() {
+        InMemoryServer full = limited("countHardLimit=20").as(OTHER);
+        IntStream.range(1, 20).forEach(i -> full.create("/kafka/" + i));
+        full.assertWrite(create(OpCode.CREATE, "/kafka/more", 0, 0), ErrorCode.BAD_ARGUMENTS);
+        full.execute(create(OpCode.CREATE_CONTAINER, "/kafka/election", 4, 0)).createEphemeral("/kafka/election/a");
+
+        InMemoryServer grown = limited("byteHardLimit=100").as(OTHER);
+        grown.execute(new Request.SetData("/kafka", new byte[105], -1));
+        grown.assertWrite(new Request.SetData("/kafka", new byte[106], -1), ErrorCode.BAD_ARGUMENTS);
+        grown.execute(new Request.Create(OpCode.CREATE, "/kafka/leader", new byte[5], List.copyOf(Acl.OPEN), 1, 0));
+    }
+
+    @Test
+    void aTeamCanChangeNeitherThePolicyNorItsQuotaAndFailsAtItWithAnErrorThatEveryClientKnows() {
+        InMemoryServer server = limited("countHardLimit=2");
         server.assertWrite(new Request.SetAcl(Policy.PATH, List.copyOf(Acl.OPEN), -1), ErrorCode.NO_AUTH);
         server.assertWrite(
                 new Request.SetData(Policy.PATH, "secret 1\nwrite\n".getBytes(UTF_8), -1), ErrorCode.BAD_ARGUMENTS);

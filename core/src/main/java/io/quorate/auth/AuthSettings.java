@@ -120,12 +120,24 @@ public record AuthSettings(boolean skipAcl, Schemes schemes, Set<String> require
                     if (scheme != null && scheme.isAuthenticated()) {
                         resolved.add(new Acl(entry.permissions(), own));
                     }
+                    if (own.scheme().equals(DigestScheme.NAME) && own.id().endsWith(":" + User.SASL_HASH)) {
+                        // What ZooKeeper stores. No login matches the other entry once users are off.
+                        resolved.add(
+                                new Acl(entry.permissions(), new Identity(SaslScheme.NAME, User.nameIn(own.id()))));
+                    }
                 }
                 yield resolved.size() > before;
             }
             default -> {
                 Scheme scheme = schemes.named(identity.scheme());
-                yield scheme != null && scheme.isValid(identity.id()) && resolved.add(entry);
+                // Users log in with SASL on servers that lack the scheme.
+                boolean isValid = scheme != null
+                        ? scheme.isValid(identity.id())
+                        : identity.scheme().equals(SaslScheme.NAME)
+                                && identity.id().matches(User.NAME)
+                                && identities.stream()
+                                        .anyMatch(own -> own.scheme().equals(User.SCHEME));
+                yield isValid && resolved.add(entry);
             }
         };
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.model.Acl;
 import io.quorate.model.Identity;
+import io.quorate.model.users.User;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -153,6 +154,21 @@ class AccessControlTest {
     }
 
     // ---- the ACL of a request
+
+    @Test
+    void theAclOfAUserWithSaslAdmitsItsNameAfterUsersAreOff() {
+        var name = new Identity("sasl", "kafka");
+        List<Identity> user =
+                List.of(HOME, new Identity("digest", "kafka:" + User.SASL_HASH), new Identity(User.SCHEME, "kafka:0a"));
+        var jaas = new AuthSettings(
+                false, new Schemes(List.of(new SaslScheme(Set.of(), "", false))), Set.of(), false, false);
+
+        List<Acl> stored = DEFAULT.resolve(List.of(new Acl(Acl.ALL, new Identity("auth", ""))), user);
+
+        assertThat(jaas.allows(stored, Acl.WRITE, List.of(name))).isTrue();
+        assertThat(DEFAULT.resolve(stored, user)).isEqualTo(stored);
+        assertThat(resolve(new Acl(Acl.ALL, name))).isNull();
+    }
 
     private static @Nullable List<Acl> resolve(Acl... asked) {
         return DEFAULT.resolve(Arrays.asList(asked), List.of(HOME, ALICE, Identity.SUPER, BOB));

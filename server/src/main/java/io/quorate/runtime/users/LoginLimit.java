@@ -27,20 +27,13 @@ final class LoginLimit {
     /// @param guess equal for equal passwords
     synchronized boolean admits(String address, String user, String guess) {
         var key = new Key(address, guess);
-        if (!made.containsKey(key) && hasRoom(address, user)) {
-            count(address, user);
+        var source = new Key(address, user);
+        long usedNanos = usedNanos(source) + INTERVAL_NANOS;
+        if (!made.containsKey(key) && usedNanos <= BURST * INTERVAL_NANOS) {
+            remember(usedUntilNanos, source, nanos.getAsLong() + usedNanos);
             remember(made, key, true);
         }
         return made.containsKey(key);
-    }
-
-    synchronized boolean hasRoom(String address, String user) {
-        return usedNanos(new Key(address, user)) + INTERVAL_NANOS <= BURST * INTERVAL_NANOS;
-    }
-
-    synchronized void count(String address, String user) {
-        var key = new Key(address, user);
-        remember(usedUntilNanos, key, nanos.getAsLong() + usedNanos(key) + INTERVAL_NANOS);
     }
 
     private long usedNanos(Key key) {

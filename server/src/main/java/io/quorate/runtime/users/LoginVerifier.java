@@ -10,7 +10,6 @@ import io.quorate.replica.Event;
 import io.quorate.replica.LoginOutcome;
 import io.quorate.replica.SaslOutcome;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -19,7 +18,6 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +26,6 @@ public final class LoginVerifier {
     private static final int MAX_RESULTS = 10_000;
     private static final int MAX_WAITING = 64;
     private static final int MAX_HASHES = 8;
-    private static final int SASL_POLLS = 100;
-    private static final Duration SASL_POLL = Duration.ofMillis(100);
 
     private record Attempt(String digestId, List<User.Password> passwords) {}
 
@@ -155,31 +151,18 @@ public final class LoginVerifier {
         return password.iterations() > Passwords.ITERATIONS_IF_GENERATED;
     }
 
-    /// Null unless the response proves a password of a user. A client gives up after a failure, and no two responses
-    /// are equal. So beyond the limit, each attempt waits, and only a wrong one counts.
+    /// Null unless the response proves a password of a user. As in ZooKeeper, attempts have no limit: no two responses
+    /// are equal, so a client with an outdated password would lock out its neighbours.
     ///
-    /// @param isKnownGood whether the JAAS configuration has accepted it, so that it is no guess
+    /// @param isKnownGood whether the JAAS configuration has accepted it, so that it is no failure
     public SaslOutcome.@Nullable Proven checkSasl(
             DigestMd5 challenge, DigestMd5 response, String address, boolean isKnownGood) {
         User user = policy().user(response.get("username"));
-        if (user == null || isKnownGood) {
-            return user == null ? null : prove(user, challenge, response);
+        SaslOutcome.Proven proven = user == null ? null : prove(user, challenge, response);
+        if (user != null && proven == null && !isKnownGood) {
+            onFailed(user, address, "wrong SASL password");
         }
-        for (int poll = 0; poll < SASL_POLLS; poll++) {
-            synchronized (limit) {
-                if (limit.hasRoom(address, user.name())) {
-                    SaslOutcome.Proven proven = prove(user, challenge, response);
-                    if (proven == null) {
-                        limit.count(address, user.name());
-                        onFailed(user, address, "wrong SASL password");
-                    }
-                    return proven;
-                }
-            }
-            LockSupport.parkNanos(SASL_POLL.toNanos());
-        }
-        onFailed(user, address, "too many attempts");
-        return null;
+        return proven;
     }
 
     private static SaslOutcome.@Nullable Proven prove(User user, DigestMd5 challenge, DigestMd5 response) {

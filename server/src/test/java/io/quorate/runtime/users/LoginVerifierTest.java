@@ -69,7 +69,7 @@ final class LoginVerifierTest {
         assertThat(IntStream.range(0, 100).filter(i -> limit.admits("a", "pay", "pay:" + i)))
                 .hasSize(9);
 
-        assertThat(limit.hasRoom("a", "pay")).isFalse();
+        assertThat(limit.admits("a", "pay", "pay:other")).isFalse();
         assertThat(limit.admits("a", "pay", "pay:right")).isTrue();
         assertThat(limit.admits("b", "pay", "pay:other")).isTrue();
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
@@ -77,14 +77,14 @@ final class LoginVerifierTest {
     }
 
     @Test
-    void failedSaslLoginsOnlyDelayARightOne() throws Exception {
+    void failedSaslLoginsLockOutNoNeighbour() throws Exception {
         User user = new User(
                 "pay", false, List.of(Passwords.stored("pay:right", 1, DigestMd5.hashOf("pay", "right"))), List.of());
         Policy policy = new Policy(new SessionPasswords("1", List.of()), false, List.of(user), List.of());
         var verifier = new LoginVerifier(() -> policy, null);
 
-        for (int attempt = 0; attempt <= 10; attempt++) {
-            String password = attempt < 10 ? "wrong" : "right";
+        for (int attempt = 0; attempt <= 30; attempt++) {
+            String password = attempt < 30 ? "wrong" : "right";
             SaslClient client = Sasl.createSaslClient(
                     new String[] {"DIGEST-MD5"}, "pay", "zookeeper", "zk-sasl-md5", null, callbacks -> {
                         for (Callback callback : callbacks) {
@@ -103,6 +103,7 @@ final class LoginVerifierTest {
             }
 
             assertThat(client.isComplete()).isEqualTo(password.equals("right"));
+            assertThat(check(verifier, "a", "digest", "pay:" + attempt / 10)).isEqualTo(new LoginOutcome.Wrong());
         }
     }
 

@@ -93,7 +93,7 @@ final class UsersTest {
     }
 
     @Test
-    void aRevocationEndsTheSessionAndACheckInFlightGivesNothing() {
+    void aRevocationDisconnectsALockHolderBeforeItsLockIsFreeAndACheckInFlightGivesNothing() {
         start(1);
         store(POLICY);
         TestClient holder = connect(2, "pay");
@@ -105,7 +105,7 @@ final class UsersTest {
         finishChecks();
 
         assertThat(holder.hasLostConnection()).isTrue();
-        assertThat(ensemble.tree(1).find("/pay/lock")).isNull();
+        assertThat(ensemble.tree(1).find("/pay/lock")).isNotNull();
         assertThat(ensemble.errorOf(late, Requests.exists("/pay", false))).isEqualTo(ErrorCode.NO_AUTH);
     }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// The holder that `locks free` shows, and then ends.
 record LockHolder(RecognizedLock lock, String session) {
     static final String NOT_ALLOWED = "Not allowed: to end a session, you need the permission to delete all its"
-            + " ephemeral znodes. Or log in as the super user, or as a user whom the ACL of / names with all permissions.";
+            + " ephemeral znodes. Or log in as the super user.";
 
     /// @param wanted the value of `--session`
     /// @throws CommandException unless exactly one session is meant

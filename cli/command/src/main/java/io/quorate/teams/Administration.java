@@ -199,6 +199,19 @@ public final class Administration implements AutoCloseable {
         return reports;
     }
 
+    /// Cuts off the sessions that have ephemeral znodes and one of the credentials. Call it before a revocation, which
+    /// disconnects them. Returns a warning if it fails, as that must not prevent the revocation.
+    Optional<String> cutOff(User user, List<String> credentials) throws InterruptedException {
+        List<String> ids =
+                credentials.stream().map(id -> user.identityOf(id).id()).toList();
+        try {
+            var _ = callAll("credentials_end", Map.of("ids", String.join(",", ids)));
+            return Optional.empty();
+        } catch (CommandException e) {
+            return Optional.of("Its clients may keep their locks: " + e.getMessage());
+        }
+    }
+
     TeamUsage usage() throws InterruptedException {
         return administered.getFirst().call("teams", Map.of(), TeamUsage.class).orElseThrow();
     }

@@ -194,7 +194,7 @@ public final class AuthCommand extends Subcommand {
 
         @Option(
                 names = "--force",
-                description = "Close the sessions that have ephemeral znodes or watches there, but no grant.")
+                description = "Cut off the sessions that have ephemeral znodes or watches there, but no grant.")
         private boolean force;
 
         @Override
@@ -218,19 +218,19 @@ public final class AuthCommand extends Subcommand {
                 lines.forEach(this::warn);
                 throw new CommandException(
                         "Nothing was changed: these sessions would keep their locks, but could not work. Give their clients"
-                                + " a login, or add --force to close the sessions.");
+                                + " a login, or add --force to let the sessions expire.");
             }
             requireConsent(yes, lines);
             servers.update(policy -> policy.with(subtreeAt(policy, root).enforcing(true)));
-            long closed = !force
+            long cutOff = !force
                     ? 0
                     : AccessText.holders(servers.callAll("access_end", Map.of("path", root))).stream()
                             .filter(one -> one.root().equals(root))
                             .count();
             print(
-                    new Fields().with("path", root).with("enforced", true).with("closed_sessions", closed),
+                    new Fields().with("path", root).with("enforced", true).with("cut_off_sessions", cutOff),
                     List.of(PrintableText.of(root) + " is protected."
-                            + (closed == 0 ? "" : " Closed " + Sentences.count(closed, "session") + ".")));
+                            + (cutOff == 0 ? "" : " " + Sentences.count(cutOff, "session") + " will expire.")));
             AccessText.openPorts(reports).ifPresent(this::warn);
         }
     }

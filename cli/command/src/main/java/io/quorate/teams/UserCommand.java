@@ -258,7 +258,8 @@ public final class UserCommand extends Subcommand {
 
     @Command(
             name = "revoke",
-            description = "Revokes a password or a linked login, and closes the sessions that use it.")
+            description =
+                    "Revokes a password or a linked login, and disconnects the clients that use it. Their ephemeral znodes expire.")
     static final class Revoke extends PolicySubcommand {
         @Parameters(index = "0", paramLabel = "NAME")
         private String name = "";
@@ -296,11 +297,13 @@ public final class UserCommand extends Subcommand {
                 requireConsent(
                         yes,
                         Stream.concat(
-                                        AccessText.connectionsTable("These clients lose their sessions:", users)
+                                        AccessText.connectionsTable(
+                                                "These clients lose their access and their locks:", users)
                                                 .stream(),
                                         servers.gap().stream())
                                 .toList());
             }
+            servers.cutOff(user, List.of(id)).ifPresent(this::warn);
             servers.update(policy -> revoke(policy, id));
             print(
                     new Fields().with("user", name).with("credential", id),
@@ -410,7 +413,7 @@ public final class UserCommand extends Subcommand {
         }
     }
 
-    @Command(name = "delete", description = "Deletes a user, and closes its sessions. Its subtrees stay protected.")
+    @Command(name = "delete", description = "Deletes a user, and revokes its credentials. Its subtrees stay protected.")
     static final class Delete extends PolicySubcommand {
         @Parameters(paramLabel = "NAME")
         private String name = "";
@@ -422,10 +425,10 @@ public final class UserCommand extends Subcommand {
 
         @Override
         protected void run(Administration servers) throws InterruptedException {
-            var _ = keepingAdmin(
-                    servers.policy().withoutUser(userOf(servers.policy(), name).name()));
+            User user = userOf(servers.policy(), name);
+            var _ = keepingAdmin(servers.policy().withoutUser(name));
             List<String> lines = new ArrayList<>(AccessText.connectionsTable(
-                    "These clients lose their sessions:",
+                    "These clients lose their access and their locks:",
                     AccessText.connections(
                             servers.reports(),
                             one -> one.credentials().stream()
@@ -433,6 +436,7 @@ public final class UserCommand extends Subcommand {
             servers.gap().ifPresent(lines::add);
             lines.add("The passwords of " + name + " are revoked, and its grants are removed.");
             requireConsent(yes, lines);
+            servers.cutOff(user, user.credentials()).ifPresent(this::warn);
             servers.update(policy -> keepingAdmin(policy.withoutUser(name)));
             print(new Fields().with("user", name), List.of("Deleted the user " + name + ".", STRAGGLERS));
         }

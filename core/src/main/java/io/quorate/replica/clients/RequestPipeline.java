@@ -73,7 +73,7 @@ public final class RequestPipeline {
         throttle = new LargeReadThrottle(settings.service().reads().room(), context.history(), clients);
         replies = new Replies(context, clients, handshakes, audit, throttle, memory);
         rules = new RuleEnforcer(context, clients, this::terminate);
-        users = new UserLogins(context, clients, this::terminate);
+        users = new UserLogins(context, clients);
         dispatcher = new RequestDispatcher(context, clients, memory, audit, replies, rules, users);
     }
 

@@ -159,7 +159,7 @@ final class RuleEnforcer {
             return;
         }
         if (isCutOff(client.session())) {
-            clients.refuse(client, DisconnectReason.OPERATOR, "it is cut off to free a lock");
+            clients.refuse(client, DisconnectReason.OPERATOR, "its session is cut off, and will expire");
             return;
         }
         Enforced refusal = find(client, Action.REFUSE);

@@ -6,7 +6,6 @@ import io.quorate.auth.Authentication;
 import io.quorate.auth.DigestScheme;
 import io.quorate.model.ErrorCode;
 import io.quorate.model.Identity;
-import io.quorate.model.SessionId;
 import io.quorate.model.Zxid;
 import io.quorate.model.users.Policy;
 import io.quorate.model.users.User;
@@ -24,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps the identities of connections in step with the {@link Policy}. Another thread checks each password, and the
@@ -35,7 +33,6 @@ final class UserLogins {
 
     private final ServerContext context;
     private final ConnectedClients clients;
-    private final Consumer<SessionId> sessionCloser;
 
     /// The first request of each is the login that is being checked.
     private final Map<ConnectionId, List<Event.ClientRequest>> waiting = new HashMap<>();
@@ -43,10 +40,9 @@ final class UserLogins {
     /// The last one that is known to be committed.
     private Policy policy = Policy.OFF;
 
-    UserLogins(ServerContext context, ConnectedClients clients, Consumer<SessionId> sessionCloser) {
+    UserLogins(ServerContext context, ConnectedClients clients) {
         this.context = context;
         this.clients = clients;
-        this.sessionCloser = sessionCloser;
     }
 
     /// Keeps the request if it is a login to check, or is behind one.
@@ -171,11 +167,8 @@ final class UserLogins {
         }
     }
 
-    /// The session would otherwise keep its locks.
+    /// Closing the session would pass its locks on while their holder still works.
     private void onCredentialLost(ConnectedClient client) {
-        if (policy.isOn()) {
-            sessionCloser.accept(client.session());
-        }
         if ((policy.isOn() || client.identities().contains(Identity.SUPER)) && clients.isConnected(client)) {
             clients.refuse(client, DisconnectReason.OPERATOR, "its credential is revoked");
         }

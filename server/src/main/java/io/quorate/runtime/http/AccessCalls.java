@@ -8,32 +8,39 @@ import io.quorate.auth.DigestScheme;
 import io.quorate.model.Identity;
 import io.quorate.model.SessionId;
 import io.quorate.model.users.Policy;
+import io.quorate.model.users.User;
 import io.quorate.protocol.client.AdminCall;
 import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.roles.Replica;
 import io.quorate.runtime.configuration.ServerConfig;
 import io.quorate.runtime.monitoring.LiveServerStats;
+import io.quorate.runtime.rules.RuleException;
+import io.quorate.runtime.rules.RuleStore;
+import io.quorate.tree.Tree;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The super user's calls about users and protected subtrees. Each method blocks.
 public record AccessCalls(LiveServerStats stats) {
-    static final Set<String> COMMANDS = Set.of("access", "access_end", "teams");
+    static final Set<String> COMMANDS = Set.of("access", "access_end", "credentials_end", "teams");
 
-    byte[] answer(AdminCall call, List<Identity> caller) {
+    byte[] answer(AdminCall call, List<Identity> caller, RuleStore rules) {
         try {
+            Map<String, String> parameters = AdminCallRunner.parameters(call.query());
             return RecipeReply.of(
                     switch (call.command()) {
                         case "teams" -> usage();
-                        case "access_end" ->
-                            endHolders(AdminCallRunner.parameters(call.query()).getOrDefault("path", ""));
+                        case "access_end" -> endHolders(parameters.getOrDefault("path", ""), rules);
+                        case "credentials_end" -> endOwners(parameters.getOrDefault("ids", ""), rules);
                         default -> report(caller);
                     });
-        } catch (IllegalArgumentException e) {
+        } catch (RuleException | IllegalArgumentException e) {
             return RecipeReply.failed(String.valueOf(e.getMessage()));
         }
     }
@@ -45,7 +52,7 @@ public record AccessCalls(LiveServerStats stats) {
     /// @param caller whose connection is left out
     private AccessReport report(List<Identity> caller) {
         SessionsAndWatches listing = listing(stats.sessionsAndWatches());
-        Map<SessionId, List<Identity>> connected = Objects.requireNonNullElse(stats.ask(Replica::identities), Map.of());
+        Map<SessionId, List<Identity>> connected = connected();
         AuthSettings auth = stats.config().auth();
         Policy policy = listing.tree().policy();
         List<List<Identity>> others = new ArrayList<>(connected.values());
@@ -85,13 +92,43 @@ public record AccessCalls(LiveServerStats stats) {
     }
 
     /// Returns the report before.
-    private AccessReport endHolders(String root) {
+    private AccessReport endHolders(String root, RuleStore rules) throws RuleException {
         AccessReport report = report(List.of());
-        report.holders().stream()
-                .filter(holder -> holder.root().equals(root))
-                .forEach(holder -> stats.operations()
-                        .terminateSession(new SessionId(
-                                Long.parseUnsignedLong(holder.session().substring(2), 16))));
+        cutOff(
+                report.holders().stream()
+                        .filter(holder -> holder.root().equals(root))
+                        .map(holder -> new SessionId(
+                                Long.parseUnsignedLong(holder.session().substring(2), 16))),
+                rules);
         return report;
+    }
+
+    /// Ends the sessions that have ephemeral znodes and one of the credentials, and returns the report before.
+    ///
+    /// @param ids as `USER:ID`, with commas between them
+    private AccessReport endOwners(String ids, RuleStore rules) throws RuleException {
+        AccessReport report = report(List.of());
+        List<Identity> credentials = Stream.of(ids.split(",", -1))
+                .map(id -> new Identity(User.SCHEME, id))
+                .toList();
+        Tree tree = stats.appliedTree();
+        cutOff(
+                connected().entrySet().stream()
+                        .filter(client -> !Collections.disjoint(client.getValue(), credentials))
+                        .map(Map.Entry::getKey)
+                        .filter(session -> !tree.ephemeralsOf(session).isEmpty()),
+                rules);
+        return report;
+    }
+
+    /// Closing a session would pass its locks on while their holder still works.
+    private void cutOff(Stream<SessionId> sessions, RuleStore rules) throws RuleException {
+        int maxTimeoutMillis =
+                listing(stats.sessions()).timeouts().values().stream().reduce(0, Math::max);
+        rules.cutOffAll(sessions.toList(), maxTimeoutMillis);
+    }
+
+    private Map<SessionId, List<Identity>> connected() {
+        return Objects.requireNonNullElse(stats.ask(Replica::identities), Map.of());
     }
 }

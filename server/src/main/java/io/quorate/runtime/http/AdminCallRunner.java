@@ -28,7 +28,7 @@ public record AdminCallRunner(LiveServerStats stats, RuleStore rules, RecipeQuer
                 reply = called.call().isOpen()
                         ? new RecipeCallRunner(stats, queries, rules).answer(called)
                         : AccessCalls.COMMANDS.contains(called.call().command())
-                                ? new AccessCalls(stats).answer(called.call(), called.caller())
+                                ? new AccessCalls(stats).answer(called.call(), called.caller(), rules)
                                 : Json.line(reply(called)).getBytes(StandardCharsets.UTF_8);
             } catch (InterruptedException ignored) {
                 // The server stops.

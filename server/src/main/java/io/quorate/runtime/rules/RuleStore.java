@@ -96,24 +96,36 @@ public record RuleStore(LiveServerStats stats, @Nullable AuditLog audit) {
 
     /// Refuses a session on all servers, so that it expires. Blocks until the rule is committed.
     public void cutOff(SessionId session, int timeoutMillis) throws RuleException {
+        cutOff(List.of(session), timeoutMillis, MAX_CUT_OFF);
+    }
+
+    /// The same for the super user, who may use all rules.
+    public void cutOffAll(List<SessionId> sessions, int maxTimeoutMillis) throws RuleException {
+        if (!sessions.isEmpty()) {
+            cutOff(sessions, maxTimeoutMillis, ClientRule.MAX_RULES);
+        }
+    }
+
+    private void cutOff(List<SessionId> sessions, int timeoutMillis, int maxCutOff) throws RuleException {
         int seconds = Math.max(MIN_CUT_OFF_SECONDS, 3 * (timeoutMillis / 1000));
-        var change = new RuleChange(
-                ClientNames.ofSession(session), ClientRule.Action.REFUSE, Set.of(ClientRule.Action.REFUSE), 0, seconds);
+        ClientRule.Action refuse = ClientRule.Action.REFUSE;
         try {
             store(before -> {
                 Set<String> alive = new HashSet<>();
                 stats.appliedTree().sessions().keys().forEach(one -> alive.add(ClientNames.ofSession(one)));
-                List<ClientRule> after = change.applyTo(
-                        before.stream()
-                                .filter(rule -> !ClientNames.isSession(rule.client()) || alive.contains(rule.client()))
-                                .toList(),
-                        System.currentTimeMillis());
+                List<ClientRule> after = before.stream()
+                        .filter(rule -> !ClientNames.isSession(rule.client()) || alive.contains(rule.client()))
+                        .toList();
+                for (SessionId session : sessions) {
+                    after = new RuleChange(ClientNames.ofSession(session), refuse, Set.of(refuse), 0, seconds)
+                            .applyTo(after, System.currentTimeMillis());
+                }
                 if (after.stream()
                                 .filter(rule -> ClientNames.isSession(rule.client()))
                                 .count()
-                        > MAX_CUT_OFF) {
+                        > maxCutOff) {
                     throw new RuleException(
-                            409, MAX_CUT_OFF + " sessions are cut off already. Try again when they have expired.");
+                            409, maxCutOff + " sessions are cut off already. Try again when they have expired.");
                 }
                 return after;
             });

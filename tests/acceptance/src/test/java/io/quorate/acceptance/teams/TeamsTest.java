@@ -64,7 +64,7 @@ final class TeamsTest extends OnTestbed {
                 .containsPattern("ip:127.0.0.1 .* read +1 +observed +/pay/keys")
                 .contains("--force")
                 .doesNotContain("quorate:pay");
-        assertThat(admin.run("auth enforce /pay --yes --force")).contains("Closed 1 session");
+        assertThat(admin.run("auth enforce /pay --yes --force")).contains("1 session will expire");
 
         Eventually.holds("the lock is free", () -> old.zk().exists("/pay/lock", false) == null);
         assertThat(old.events().states()).containsOnly(KeeperState.SyncConnected);
@@ -79,9 +79,12 @@ final class TeamsTest extends OnTestbed {
         JsonNode first =
                 new ObjectMapper().readTree(admin.run("user list pay --json")).at("/users/0/credentials/0");
         assertThat(first.get("connections").asInt()).isOne();
+        old.create("/pay/lock", CreateMode.EPHEMERAL);
         admin.run("user revoke pay --yes " + first.get("id").asString());
 
         old.awaitEvent(KeeperState.Disconnected);
+        assertThat(admin.run("shell get /zookeeper/quorate-clients/rules"))
+                .contains(Long.toHexString(old.zk().getSessionId()));
         admin.connect("pay:first").awaitEvent(KeeperState.AuthFailed);
         ensemble.leader().kill();
         Eventually.passes("the new password works", () -> renewed.zk().setData("/pay/own", null, -1));

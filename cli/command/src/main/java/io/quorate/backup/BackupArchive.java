@@ -6,6 +6,7 @@ import io.quorate.command.PointInTime;
 import io.quorate.command.ProgressLine;
 import io.quorate.storage.RestrictedFiles;
 import io.quorate.storage.directory.DataDirectory;
+import io.quorate.tree.Tree;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -62,8 +63,9 @@ record BackupArchive(Path directory) implements StoredHistory {
 
     /// Servers that came back empty or with damaged files are backed up too, and their state is then the newest.
     ///
-    /// @throws CommandException if the newest chapter begins before the end of an older one
-    void requireOneEnd() throws IOException {
+    /// @param newestTree the state at the end of the newest chapter
+    /// @throws CommandException if that chapter begins before the end of an older one, or is empty after a gap
+    void requireOneEnd(Tree newestTree) throws IOException {
         List<Span> spans = new ArrayList<>();
         for (Chapter chapter : chapters()) {
             try {
@@ -72,9 +74,10 @@ record BackupArchive(Path directory) implements StoredHistory {
                 // A damaged chapter is no choice.
             }
         }
+        boolean isEmpty = newestTree.znodeCount() <= Tree.initial().znodeCount();
         for (Span older : spans.reversed().stream().skip(1).toList()) {
             Span newest = spans.getLast();
-            if (older.last().isAfter(newest.first())) {
+            if (isEmpty ? !older.last().equals(newest.first()) : older.last().isAfter(newest.first())) {
                 throw new CommandException("Nothing was changed: the servers' data went back from " + older.end()
                         + " to " + newest.beginning() + ". For the state before that, add --at "
                         + Instant.ofEpochMilli(older.untilMillis()) + ". For the newest state, add --at end.");

@@ -141,12 +141,12 @@ public final class RestoreCommand extends Subcommand {
             ConfiguredMembers.checked(config).ifPresent(servers::add);
         }
         StoredHistory history = StoredHistory.at(directory, log);
-        if (at == null && before == null && history instanceof BackupArchive archive) {
-            archive.requireOneEnd();
-        }
         try (ProgressLine progress = ProgressLine.onTerminal()) {
             RestoredState state = history.stateAt(moment, progress);
             progress.hide();
+            if (at == null && before == null && history instanceof BackupArchive archive) {
+                archive.requireOneEnd(state.tree());
+            }
             List<Long> newIds = newIds(targets, state.servers());
             Zxid zxid = state.tree().zxid();
             RunningMembers running = runningMembers(targets, newIds, servers);

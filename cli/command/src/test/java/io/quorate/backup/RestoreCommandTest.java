@@ -98,6 +98,15 @@ final class RestoreCommandTest {
     }
 
     @Test
+    void anEmptyTreeWithHigherZxidsIsNotRestoredByDefault() throws IOException {
+        Chapter _ = chapter(1, history.states().get(2), 25, List.of());
+        Chapter _ = chapter(2, Tree.initial().withZxid(Zxid.of(1, 9)), 75, List.of());
+
+        assertThat(Tool.restore(archive(), "--to", directory.resolve("new")).refused())
+                .contains("--at 1970-01-01T00:00:25Z");
+    }
+
+    @Test
     void aStandaloneCloneDoesNotNameTheMembersOfTheBackup() throws IOException {
         String members = "server.1=production:2888:3888:participant;production:2181\nversion=100000000";
         Chapter _ = chapter(1, history.states().get(2).withConfig(members, 1L << 32, 0), 25, List.of());

@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
             "Runs a command while holding a lock, so that it runs on one machine at a time.",
             "It waits for the lock, releases it when the command ends, and stops the command if the lock is lost."
                     + " When the machine dies, the next one takes over after the session timeout.",
-            "Programs that use the locks of Curator or kazoo at the same path are excluded, too."
+            "Curator's InterProcessMutex and kazoo's Lock at the same path are excluded, too."
         },
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {

@@ -41,6 +41,10 @@ public record ProtectedSubtree(String root, String team, boolean isEnforced, Lis
         return new ProtectedSubtree(root, team, isEnforced, others);
     }
 
+    public boolean hasGrantBelow(String path) {
+        return grants.stream().anyMatch(grant -> !grant.path.equals(path) && isWithin(grant.path, path));
+    }
+
     /// Whether `path` is `top`, or below it.
     public static boolean isWithin(String path, String top) {
         return path.startsWith(top)

@@ -45,10 +45,11 @@ final class ContainerScan {
         return step(maxVisits - visits, onDue);
     }
 
-    /// By the leader's wall clock. A team could not create the root of its subtree again.
+    /// By the leader's wall clock. A user could create neither the root of its subtree again, nor a znode above its
+    /// grant.
     boolean isDue(String path, Znode znode) {
         ProtectedSubtree team = context.history().newestTree().policy().subtreeOf(path);
-        if (team != null && team.root().equals(path)) {
+        if (team != null && (team.root().equals(path) || team.hasGrantBelow(path))) {
             return false;
         }
         long ageMillis = context.clock().wallMillis() - znode.storedStat().mtime();

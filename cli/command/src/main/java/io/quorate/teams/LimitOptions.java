@@ -96,10 +96,14 @@ final class LimitOptions {
                 .map(stored -> QuotaText.parse(stored.data()))
                 .orElse(new QuotaText(new TreeMap<>()));
         if (znodes != null) {
-            limits = limits.with("countHardLimit", above(now.znodes(), "--znodes", amount("--znodes", znodes, 1000)));
+            limits = limits.with(
+                    "countHardLimit",
+                    above(now.znodes(), limits.countHardLimit(), "--znodes", amount("--znodes", znodes, 1000)));
         }
         if (bytes != null) {
-            limits = limits.with("byteHardLimit", above(now.bytes(), "--bytes", amount("--bytes", bytes, 1024)));
+            limits = limits.with(
+                    "byteHardLimit",
+                    above(now.bytes(), limits.byteHardLimit(), "--bytes", amount("--bytes", bytes, 1024)));
         }
         MissingZnodes.create(client, Quota.limitsPath(root), limits.toBytes());
         Client.await(client.setData(Quota.limitsPath(root), limits.toBytes(), Client.ANY_VERSION));
@@ -107,8 +111,9 @@ final class LimitOptions {
         MissingZnodes.create(client, Quota.usagePath(root), "count=0,bytes=0".getBytes(UTF_8));
     }
 
-    private static long above(long used, String option, long limit) {
-        if (limit != NONE && limit < used) {
+    /// A team that uses its reserve is above its former limit.
+    private static long above(long used, long former, String option, long limit) {
+        if (limit != NONE && limit != former && limit < used) {
             throw new CommandException(
                     "No limit was changed: " + option + " is below the " + used + " that the team uses.");
         }

@@ -7,7 +7,9 @@ import io.quorate.auth.AuthSettings;
 import io.quorate.auth.DigestScheme;
 import io.quorate.auth.IpScheme;
 import io.quorate.auth.Schemes;
+import io.quorate.model.Acl;
 import io.quorate.model.ErrorCode;
+import io.quorate.model.Identity;
 import io.quorate.model.OpCode;
 import io.quorate.model.SessionId;
 import io.quorate.model.users.Policy;
@@ -36,6 +38,7 @@ final class UsersTest {
             new Policy(new SessionPasswords("5ec2e7", List.of()), false, List.of(PAY), List.of(SUBTREE));
 
     private final Queue<Runnable> checks = new ArrayDeque<>();
+    private LoginOutcome outcome = new LoginOutcome.Proven(PAY.identityOf("0a"));
     private TestEnsemble ensemble = new TestEnsemble(3, 1);
     private TestClient operator = ensemble.client("operator");
 
@@ -45,8 +48,7 @@ final class UsersTest {
         ensemble.auth = new AuthSettings(false, new Schemes(List.of(new IpScheme(), digests)), Set.of(), false, false);
         ensemble.onEffect = (server, effect) -> {
             if (effect instanceof Effect.CheckLogin login) {
-                checks.add(() -> server.post(new Event.LoginChecked(
-                        login.connection(), new LoginOutcome.Proven(PAY.identityOf("0a")), login.isAwaited())));
+                checks.add(() -> server.post(new Event.LoginChecked(login.connection(), outcome, login.isAwaited())));
             }
         };
         ensemble.startServing();
@@ -107,6 +109,42 @@ final class UsersTest {
         assertThat(holder.hasLostConnection()).isTrue();
         assertThat(ensemble.tree(1).find("/pay/lock")).isNotNull();
         assertThat(ensemble.errorOf(late, Requests.exists("/pay", false))).isEqualTo(ErrorCode.NO_AUTH);
+    }
+
+    @Test
+    void aRevokedPasswordGivesNothingButKeepsTheConnection() {
+        start(1);
+        TestClient earlier = connect(2, "pay");
+        List<Acl> own = List.of(new Acl(Acl.ALL, new Identity(Identity.AUTH, "")));
+        ensemble.call(earlier, new Request.Create(OpCode.CREATE, "/own", null, own, 0, 0));
+        outcome = new LoginOutcome.Revoked();
+        store(POLICY);
+
+        TestClient later = connect(3, "pay");
+        later.create("/own/a");
+        ensemble.run(50);
+        finishChecks();
+
+        assertThat(earlier.hasLostConnection()).isTrue();
+        assertThat(later.read()).containsExactly("AUTH: OK", "CREATE /own/a: NO_AUTH");
+        assertThat(later.isConnected()).isTrue();
+    }
+
+    @Test
+    void aContainerAboveAGrantIsKept() {
+        start(1);
+        store(POLICY.with(SUBTREE.with(new Grant("pay", "/pay/jobs/report", true))));
+        for (String container : List.of("/pay/jobs", "/pay/other")) {
+            ensemble.call(
+                    operator,
+                    new Request.Create(OpCode.CREATE_CONTAINER, container, null, List.copyOf(Acl.OPEN), 4, 0));
+            ensemble.create(operator, container + "/a", 0);
+            ensemble.call(operator, new Request.Delete(container + "/a", -1));
+        }
+
+        ensemble.await(() -> ensemble.tree(1).find("/pay/other") == null, 180);
+
+        assertThat(ensemble.tree(1).find("/pay/jobs")).isNotNull();
     }
 
     @Test

@@ -73,7 +73,10 @@ public final class UserCommand extends Subcommand {
                     throw new CommandException("There is a user " + name
                             + " already. For another password, run quorate user passwd " + name + ".");
                 }
-                return policy.with(password.addTo(new User(name, isAdmin, known.passwords(), List.of()), algorithm));
+                // This undoes a deletion: an application's own ACLs may name that password.
+                List<User.Password> revoked = new ArrayList<>(known.passwords());
+                password.in(known, algorithm).ifPresent(revoked::remove);
+                return policy.with(password.addTo(new User(name, isAdmin, revoked, List.of()), algorithm));
             });
             print(
                     new Fields().with("user", name).with("password", password.shown()),
@@ -291,17 +294,11 @@ public final class UserCommand extends Subcommand {
             }
             var _ = revoke(servers.policy(), id);
             List<AccessReport.Connections> users = AccessText.connections(
-                    servers.reports(),
+                    servers.allReports(),
                     one -> one.credentials().contains(user.identityOf(id).id()));
-            if (!users.isEmpty() || servers.gap().isPresent()) {
+            if (!users.isEmpty()) {
                 requireConsent(
-                        yes,
-                        Stream.concat(
-                                        AccessText.connectionsTable(
-                                                "These clients lose their access and their locks:", users)
-                                                .stream(),
-                                        servers.gap().stream())
-                                .toList());
+                        yes, AccessText.connectionsTable("These clients lose their access and their locks:", users));
             }
             servers.cutOff(user, List.of(id)).ifPresent(this::warn);
             servers.update(policy -> revoke(policy, id));
@@ -377,8 +374,9 @@ public final class UserCommand extends Subcommand {
                 .filter(one -> subtree.isEnforced() && one.root().equals(subtree.root()))
                 .toList()));
         if (!lines.isEmpty()) {
-            lines.add("They keep their locks. To close them, run: quorate auth enforce "
-                    + PrintableText.of(quoted(subtree.root())) + " --force");
+            lines.add(
+                    "They keep their locks, and lose the watches that fire. To let them expire, run: quorate auth enforce "
+                            + PrintableText.of(quoted(subtree.root())) + " --force");
         }
         return lines;
     }
@@ -430,11 +428,10 @@ public final class UserCommand extends Subcommand {
             List<String> lines = new ArrayList<>(AccessText.connectionsTable(
                     "These clients lose their access and their locks:",
                     AccessText.connections(
-                            servers.reports(),
+                            servers.allReports(),
                             one -> one.credentials().stream()
                                     .anyMatch(id -> User.nameIn(id).equals(name)))));
-            servers.gap().ifPresent(lines::add);
-            lines.add("The passwords of " + name + " are revoked, and its grants are removed.");
+            lines.add("The passwords of " + name + " are revoked, also for ACLs, and its grants are removed.");
             requireConsent(yes, lines);
             servers.cutOff(user, user.credentials()).ifPresent(this::warn);
             servers.update(policy -> keepingAdmin(policy.withoutUser(name)));

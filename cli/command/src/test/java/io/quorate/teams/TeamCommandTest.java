@@ -93,6 +93,10 @@ final class TeamCommandTest {
             CommandRun again = run("team apply " + list, admin);
             assertThat(again.refused()).contains("pay is not set up", "revoked");
             assertThat(again.out()).contains("/late, which is protected");
+
+            run("user add pay --password-file " + files.resolve("pay.password"), admin)
+                    .succeeded();
+            assertThat(run("team apply " + list, admin).succeeded()).contains("/pay, which is protected");
         }
     }
 }

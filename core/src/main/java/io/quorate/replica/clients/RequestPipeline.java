@@ -13,6 +13,7 @@ import io.quorate.replica.ConnectionId;
 import io.quorate.replica.DisconnectReason;
 import io.quorate.replica.Effect;
 import io.quorate.replica.Event;
+import io.quorate.replica.LoginOutcome;
 import io.quorate.replica.MemoryUse;
 import io.quorate.replica.SessionsAndWatches;
 import io.quorate.replica.Settings;
@@ -326,7 +327,10 @@ public final class RequestPipeline {
         List<Event.ClientRequest> kept = users.onChecked(checked);
         ConnectedClient client = clients.byConnection(checked.connection());
         rules.closeIfRefused(client);
-        for (int i = 0; i < kept.size() && client != null && clients.isConnected(client) && !client.isClosing(); i++) {
+        int first = checked.outcome() instanceof LoginOutcome.Revoked ? 1 : 0;
+        for (int i = first;
+                i < kept.size() && client != null && clients.isConnected(client) && !client.isClosing();
+                i++) {
             if (i == 0 || !users.keeps(client, kept.get(i))) {
                 pass(client, kept.get(i));
             }

@@ -9,8 +9,8 @@ import io.quorate.model.Identity;
 import io.quorate.model.Zxid;
 import io.quorate.model.users.Policy;
 import io.quorate.model.users.User;
-import io.quorate.protocol.client.ClientCodec;
 import io.quorate.protocol.client.Request;
+import io.quorate.protocol.client.Response;
 import io.quorate.protocol.client.ServerMessage;
 import io.quorate.replica.ConnectionId;
 import io.quorate.replica.DisconnectReason;
@@ -80,7 +80,8 @@ final class UserLogins {
         return true;
     }
 
-    /// Returns the requests that have waited. The first is the login.
+    /// Returns the requests that have waited. The first is the login. If that is revoked, it is answered, and must not
+    /// take effect: ACLs may name the password.
     List<Event.ClientRequest> onChecked(Event.LoginChecked checked) {
         List<Event.ClientRequest> kept = checked.wasAwaited() ? waiting.remove(checked.connection()) : null;
         ConnectedClient client = clients.byConnection(checked.connection());
@@ -90,11 +91,15 @@ final class UserLogins {
                 case LoginOutcome.Wrong() -> {
                     // Stock clients give up after a refusal, and some may have used the name before there was a user.
                 }
-                case LoginOutcome.Revoked() -> {
+                // After AUTH_FAILED, ZooKeeper's client stops without a further event, and Curator keeps its locks.
+                case LoginOutcome.Revoked()
+                when kept != null ->
                     clients.send(
-                            client, ServerMessage.Reply.failed(ClientCodec.AUTH_XID, Zxid.ZERO, ErrorCode.AUTH_FAILED));
+                            client,
+                            new ServerMessage.Reply(
+                                    kept.getFirst().xid(), Zxid.ZERO, ErrorCode.OK, new Response.Empty()));
+                case LoginOutcome.Revoked() ->
                     clients.refuse(client, DisconnectReason.AUTH_FAILED, "its password is revoked");
-                }
                 case LoginOutcome.Throttled() ->
                     clients.refuse(client, DisconnectReason.AUTH_FAILED, "too many logins have failed");
             }

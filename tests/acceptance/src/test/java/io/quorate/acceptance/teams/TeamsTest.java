@@ -85,7 +85,7 @@ final class TeamsTest extends OnTestbed {
         old.awaitEvent(KeeperState.Disconnected);
         assertThat(admin.run("shell get /zookeeper/quorate-clients/rules"))
                 .contains(Long.toHexString(old.zk().getSessionId()));
-        admin.connect("pay:first").awaitEvent(KeeperState.AuthFailed);
+        assertRefused(() -> admin.connect("pay:first").zk().getData("/pay/own", false, null));
         ensemble.leader().kill();
         Eventually.passes("the new password works", () -> renewed.zk().setData("/pay/own", null, -1));
         assertThat(admin.run("auth status")).contains("Users are on: 2 users, 1 subtree");

@@ -73,10 +73,12 @@ int main(int count, char **words) {
     struct ACL_vector acl;
     struct Stat stat;
     code = zoo_get_acl(zh, PATH, &acl, &stat);
-    if (code != ZOK || acl.count != 1) {
+    if (code != ZOK) {
         fail("get the ACL", code);
     }
-    printf("%s %s\n", acl.data[0].id.scheme, acl.data[0].id.id);
+    for (int i = 0; i < acl.count; i++) {
+        printf("%s %s\n", acl.data[i].id.scheme, acl.data[i].id.id);
+    }
     zookeeper_close(zh);
     return 0;
 }

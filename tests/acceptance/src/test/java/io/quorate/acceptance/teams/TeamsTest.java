@@ -119,7 +119,7 @@ final class TeamsTest extends OnTestbed {
         assertThat(Programs.inSecureC("c_secure", "60", root, "sasl", "app", file.toString())
                         .run()
                         .succeeded())
-                .contains("app:");
+                .contains("digest app:", "sasl app");
         assertThat(Programs.inPython("kazoo_sasl.py", root, "app", password)
                         .run()
                         .succeeded())

@@ -156,7 +156,7 @@ public final class RestoreCommand extends Subcommand {
             long firstEpoch = firstEpoch(Math.max(history.highestEpoch(), zxid.epoch()), floor, restoresAll);
             // The zxid is above the backup's history, so no server replays that log on top of the restored
             // tree or sends it a DIFF. The zxid's counter distinguishes restores to different points in time.
-            Tree restored = withOwnMembers(state.tree(), servers).withZxid(Zxid.of(firstEpoch, zxid.counter()));
+            Tree restored = withoutMembers(state.tree(), servers).withZxid(Zxid.of(firstEpoch, zxid.counter()));
             ServingEnsemble ensemble = new ServingEnsemble(running.servingQuorum());
             if (ensemble.mayStemFrom(restored.zxid())) {
                 // These members have gone on from this very restore.
@@ -191,7 +191,7 @@ public final class RestoreCommand extends Subcommand {
 
     /// A member replaces the backup's member list when it starts. A standalone server would keep the list, and Curator
     /// would follow it to the ensemble of the backup.
-    private static Tree withOwnMembers(Tree tree, List<ServerConfig> members) {
+    private static Tree withoutMembers(Tree tree, List<ServerConfig> members) {
         return members.isEmpty() && !tree.configText().isEmpty() ? tree.withConfig("", 0, 0) : tree;
     }
 

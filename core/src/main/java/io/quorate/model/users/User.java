@@ -21,7 +21,7 @@ public record User(String name, boolean isAdmin, List<Password> passwords, List<
     public static final String NAME = "[A-Za-z0-9][\\w.-]{0,63}";
 
     /// @param id random, so that a new credential never revives the identities of a former one
-    /// @param isRevoked whether it is only kept to reject its logins
+    /// @param isRevoked whether it is only kept so that its logins get no identity
     /// @param hash PBKDF2 of the password's id in the scheme `digest`, as an open connection has no more
     /// @param saslHash DIGEST-MD5's hash of the user, the realm and the password; empty if SASL may not use it
     public record Password(

@@ -27,7 +27,7 @@ record Electorate(Configurations configurations, Set<ServerId> formerVoters, Lis
                 .anyMatch(this::canElect);
     }
 
-    /// An empty candidate gives up its vote when it hears of data. Until then, a roll call would come too early.
+    /// An empty candidate abstains once another voter reports data. A roll call before that would be too early.
     private boolean outvotes(Answer voter, Answer candidate) {
         return candidate.hasHistory()
                 && configurations.current().mayLead(voter.server())

@@ -4,15 +4,18 @@ import io.quorate.command.CommandException;
 import io.quorate.command.LocalFiles;
 import io.quorate.command.PointInTime;
 import io.quorate.command.ProgressLine;
+import io.quorate.model.ZnodePath;
 import io.quorate.storage.RestrictedFiles;
 import io.quorate.storage.directory.DataDirectory;
 import io.quorate.tree.Tree;
+import io.quorate.tree.Znode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +67,8 @@ record BackupArchive(Path directory) implements StoredHistory {
     /// Servers that came back empty or with damaged files are backed up too, and their state is then the newest.
     ///
     /// @param newestTree the state at the end of the newest chapter
-    /// @throws CommandException if that chapter begins before the end of an older one, or is empty after a gap
+    /// @throws CommandException if that chapter begins before the end of an older one, or has no znode from
+    ///     before a gap
     void requireOneEnd(Tree newestTree) throws IOException {
         List<Span> spans = new ArrayList<>();
         for (Chapter chapter : chapters()) {
@@ -74,15 +78,28 @@ record BackupArchive(Path directory) implements StoredHistory {
                 // A damaged chapter is no choice.
             }
         }
-        boolean isEmpty = newestTree.znodeCount() <= Tree.initial().znodeCount();
-        for (Span older : spans.reversed().stream().skip(1).toList()) {
-            Span newest = spans.getLast();
-            if (isEmpty ? !older.last().equals(newest.first()) : older.last().isAfter(newest.first())) {
-                throw new CommandException("Nothing was changed: the servers' data went back from " + older.end()
-                        + " to " + newest.beginning() + ". For the state before that, add --at "
+        long oldestMillis = oldestZnodeMillis(newestTree);
+        for (int i = spans.size() - 2; i >= 0; i--) {
+            Span older = spans.get(i);
+            Span next = spans.get(i + 1);
+            if (older.last().isAfter(spans.getLast().first())
+                    || (!older.last().equals(next.first()) && oldestMillis > older.untilMillis())) {
+                throw new CommandException("Nothing was changed: the servers may have lost data between " + older.end()
+                        + " and " + next.beginning() + ". For the state before that, add --at "
                         + Instant.ofEpochMilli(older.untilMillis()) + ". For the newest state, add --at end.");
             }
         }
+    }
+
+    /// No znode is older than its parent.
+    private static long oldestZnodeMillis(Tree tree) {
+        long oldest = Long.MAX_VALUE;
+        for (Znode top : Objects.requireNonNull(tree.find(ZnodePath.ROOT)).childZnodes()) {
+            if (!top.nameString().equals("zookeeper")) {
+                oldest = Math.min(oldest, top.stat().ctime());
+            }
+        }
+        return oldest;
     }
 
     @Override

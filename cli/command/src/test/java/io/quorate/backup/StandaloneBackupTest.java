@@ -111,6 +111,25 @@ final class StandaloneBackupTest extends AtApacheServer {
     }
 
     @Test
+    void neitherIsItsStateWithNewDataAndHigherZxids() throws Exception {
+        Stat _ = create(server, "/ours");
+        String _ = backUp(files()).succeeded();
+        try (var emptied = new ApacheServer(directory.resolve("emptied"))) {
+            for (String path : List.of("/a", "/b", "/c")) {
+                Stat _ = create(emptied, path);
+            }
+            emptied.stop();
+            emptied.start();
+        }
+        // Only the snapshot of the second start remains.
+        Files.delete(directory.resolve("emptied/version-2/snapshot.0"));
+        String _ = backUp(directory.resolve("emptied")).succeeded();
+
+        assertThat(Tool.restore(archive(), "--to", directory.resolve("new")).refused())
+                .contains("add --at");
+    }
+
+    @Test
     void aContinuousBackupStopsWhenTheServerGetsAnotherDirectory() throws Exception {
         Stat _ = create(server, "/first");
         var following = new FutureTask<>(() -> backUp(files(), "--follow"));

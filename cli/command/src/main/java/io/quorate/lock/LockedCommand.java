@@ -152,8 +152,10 @@ final class LockedCommand {
     }
 
     private String loss() {
-        if (lease.loss().filter(loss -> loss != Lease.Loss.TIMED_OUT).isPresent()) {
-            return "Lost " + path + ": its znode is gone.";
+        Lease.Loss loss = lease.loss().orElse(Lease.Loss.TIMED_OUT);
+        if (loss != Lease.Loss.TIMED_OUT) {
+            return "Lost " + path
+                    + (loss == Lease.Loss.ZNODE_DELETED ? ": its znode is gone." : ": its session has ended.");
         }
         long unconfirmedNanos = LEASE_PARTS * partNanos - leftNanos();
         return "Lost " + path + ": no server has confirmed it for " + TimeUnit.NANOSECONDS.toSeconds(unconfirmedNanos)

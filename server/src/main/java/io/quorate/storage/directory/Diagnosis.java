@@ -59,7 +59,7 @@ final class Diagnosis {
         StorageFailure readError = isReadError(failure) ? findReadError(data) : null;
         return readError != null
                 ? readError
-                : new StorageFailure(Kind.DIRECTORY, "cannot read " + data.snapshotDirectory(), failure);
+                : new StorageFailure(Kind.DIRECTORY, "cannot use " + data.snapshotDirectory(), failure);
     }
 
     private static @Nullable StorageFailure findReadError(DataDirectory data) {

@@ -11,7 +11,7 @@ public sealed interface SaslOutcome {
     /// The client is authenticated as `user`. The final token authenticates the server to the client.
     record Authenticated(byte @Nullable [] token, String user) implements SaslOutcome {}
 
-    /// The password is that of a user of the policy.
+    /// The password is that of a user of the policy. A revoked one must give no identity.
     ///
     /// @param jaasUser null unless the JAAS configuration has that password too
     record Proven(

@@ -61,7 +61,6 @@ final class ProtectionTest {
                 .toList();
         return new Policy(
                 new SessionPasswords("5ec2e7", List.of()),
-                false,
                 users,
                 List.of(
                         new ProtectedSubtree(
@@ -311,7 +310,7 @@ final class ProtectionTest {
                 .mapToObj(i -> new ProtectedSubtree("/t/a " + 2 * i, "t", true, List.of()))
                 .toList();
         Policy policy = PolicyText.decode(
-                PolicyText.encode(new Policy(new SessionPasswords("1", List.of()), false, List.of(), subtrees)));
+                PolicyText.encode(new Policy(new SessionPasswords("1", List.of()), List.of(), subtrees)));
 
         for (int i = 0; i < 2000; i++) {
             assertThat(policy.subtreeOf("/t/a " + i + "/x")).isEqualTo(i % 2 == 0 ? subtrees.get(i / 2) : null);

@@ -35,7 +35,7 @@ final class UsersTest {
     private static final Grant GRANT = new Grant("pay", "/pay", true);
     private static final ProtectedSubtree SUBTREE = new ProtectedSubtree("/pay", "pay", true, List.of(GRANT));
     private static final Policy POLICY =
-            new Policy(new SessionPasswords("5ec2e7", List.of()), false, List.of(PAY), List.of(SUBTREE));
+            new Policy(new SessionPasswords("5ec2e7", List.of()), List.of(PAY), List.of(SUBTREE));
 
     private final Queue<Runnable> checks = new ArrayDeque<>();
     private LoginOutcome outcome = new LoginOutcome.Proven(PAY.identityOf("0a"));
@@ -49,6 +49,9 @@ final class UsersTest {
         ensemble.onEffect = (server, effect) -> {
             if (effect instanceof Effect.CheckLogin login) {
                 checks.add(() -> server.post(new Event.LoginChecked(login.connection(), outcome, login.isAwaited())));
+            } else if (effect instanceof Effect.EvaluateSaslToken sasl) {
+                var proven = new SaslOutcome.Proven(new byte[0], PAY.identityOf("0a"), null);
+                checks.add(() -> server.post(new Event.SaslEvaluated(sasl.connection(), sasl.xid(), proven)));
             }
         };
         ensemble.startServing();
@@ -128,6 +131,56 @@ final class UsersTest {
         assertThat(earlier.hasLostConnection()).isTrue();
         assertThat(later.read()).containsExactly("AUTH: OK", "CREATE /own/a: NO_AUTH");
         assertThat(later.isConnected()).isTrue();
+    }
+
+    @Test
+    void aRevokedSaslPasswordMatchesNoAcl() {
+        start(1);
+        store(POLICY);
+        List<Acl> own = List.of(new Acl(Acl.ALL, new Identity(Identity.AUTH, "")));
+        ensemble.call(connectWithSasl(), new Request.Create(OpCode.CREATE, "/own", null, own, 0, 0));
+        ensemble.create(connectWithSasl(), "/own/a", 0);
+
+        store(POLICY.with(PAY.replacing(PAY.passwords().getFirst().revoked())));
+
+        assertThat(ensemble.errorOf(connectWithSasl(), new Request.Delete("/own/a", -1)))
+                .isEqualTo(ErrorCode.NO_AUTH);
+    }
+
+    private TestClient connectWithSasl() {
+        TestClient client = ensemble.connectingClient(2, SessionId.NONE, 20_000);
+        ensemble.await(client::isConnected, 5);
+        client.send(new Request.Sasl(new byte[0]));
+        ensemble.run(20);
+        finishChecks();
+        return client;
+    }
+
+    @Test
+    void aClientThatHasMissedEventsIsDisconnectedWhenItGetsAGrant() {
+        start(1);
+        store(POLICY);
+        TestClient waiter = connect(2, "pay");
+        TestClient idle = connect(2, "pay");
+        TestClient stranger = connect(2, "nobody");
+        waiter.watch("/pay/jobs");
+        idle.watch("/pay/other");
+        stranger.watchAll();
+        ensemble.run(20);
+        finishChecks();
+        Policy without = POLICY.with(SUBTREE.with(List.of()));
+        store(without);
+        ensemble.create(operator, "/pay/jobs", 0);
+        store(without.with(without.userOrNew("reports")));
+        assertThat(waiter.isConnected()).isTrue();
+
+        store(POLICY.with(SUBTREE.with(List.of(new Grant("pay", "/pay/jobs", false)))));
+
+        assertThat(waiter.hasLostConnection()).isTrue();
+        assertThat(idle.isConnected()).isTrue();
+        assertThat(stranger.isConnected()).isTrue();
+        store(POLICY.with(SUBTREE.enforcing(false)));
+        assertThat(stranger.hasLostConnection()).isTrue();
     }
 
     @Test

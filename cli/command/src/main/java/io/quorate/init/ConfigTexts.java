@@ -3,6 +3,7 @@ package io.quorate.init;
 import static io.quorate.model.ShellWord.quoted;
 import static io.quorate.runtime.configuration.ConfigText.escaped;
 
+import io.quorate.admin.users.AccessReport;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.init.InitSettings.Port;
 import java.util.List;
@@ -123,7 +124,7 @@ final class ConfigTexts {
     }
 
     /// What a step of `quorate secure` appends to `zoo.cfg`, whose last line may be unfinished.
-    static String step(int step, String directory, boolean isStandalone) {
+    static String step(int step, String directory, AccessReport.Ports ports) {
         String clients = """
         client.portUnification=true
         ssl.keyStore.location=%1$s/%2$s
@@ -134,11 +135,18 @@ final class ConfigTexts {
         ssl.quorum.keyStore.location=%1$s/%2$s
         ssl.quorum.trustStore.location=%1$s/%3$s
         """.formatted(escaped(directory), SERVER_KEYS, AUTHORITY);
+        // With `hardened`, TLS would change which logins count.
+        String logins = ports.requiredSchemes().isEmpty()
+                ? ""
+                : "enforce.auth.schemes=" + String.join(",", ports.requiredSchemes()) + "\n";
         return "\n# Step " + step + " of quorate secure.\n"
                 + switch (step) {
-                    case 1 -> isStandalone ? clients : clients + peers;
+                    case 1 -> clients + logins + (ports.standalone() ? "" : peers);
                     case 2 -> "sslQuorum=true\n";
-                    default -> "portUnification=false\n";
+                    case 3 -> "portUnification=false\n";
+                    default ->
+                        "enforce.auth.enabled=true\nenforce.auth.schemes=x509\n"
+                                + (logins.isEmpty() ? "" : "sessionRequireClientSASLAuth=false\n");
                 };
     }
 
@@ -150,12 +158,16 @@ final class ConfigTexts {
                 # The heap in MB; see limits.md in the manual.
                 #ZK_SERVER_HEAP=1000
                 """;
-        String file = settings.configDirectory(self) + "/" + CLIENT_CONFIGURATION;
         return !settings.secure() ? heap : heap + """
-
                 # For quorate and zkServer.sh status, as the only client port requires TLS.
-                [ -n "${%1$s:-}" ] || export %1$s=%2$s
-                """.formatted(ClientConfiguration.VARIABLE, quoted(file));
+                %s
+                """.formatted(hostClientExport(settings.configDirectory(self)));
+    }
+
+    /// The line of `zookeeper-env.sh` that names the file of {@link #hostClient}.
+    static String hostClientExport(String directory) {
+        return "[ -n \"${%1$s:-}\" ] || export %1$s=%2$s"
+                .formatted(ClientConfiguration.VARIABLE, quoted(directory + "/" + CLIENT_CONFIGURATION));
     }
 
     /// For commands on a server's host.

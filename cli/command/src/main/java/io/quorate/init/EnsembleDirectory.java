@@ -2,6 +2,7 @@ package io.quorate.init;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.admin.users.AccessReport;
 import io.quorate.command.CommandException;
 import io.quorate.command.LocalFiles;
 import io.quorate.command.PrintableText;
@@ -162,7 +163,7 @@ final class EnsembleDirectory implements AutoCloseable {
     }
 
     /// Returns the file with the lines that a step of `quorate secure` adds to `zoo.cfg`.
-    Path writeStep(Host host, int step, boolean isStandalone) throws IOException {
+    Path writeStep(Host host, int step, AccessReport.Ports ports) throws IOException {
         Path config = root.resolve(HOSTS).resolve(host.name()).resolve(CONFIG);
         if (!settings.isAdopted() || Files.notExists(config)) {
             throw new CommandException(root + " has no certificate of quorate secure for " + host.name()
@@ -171,8 +172,7 @@ final class EnsembleDirectory implements AutoCloseable {
         Path file = config.resolve("step-" + step + ".cfg");
         replace(Map.of(
                 file,
-                ConfigTexts.step(step, settings.configDirectory(host), isStandalone)
-                        .getBytes(UTF_8)));
+                ConfigTexts.step(step, settings.configDirectory(host), ports).getBytes(UTF_8)));
         return file;
     }
 

@@ -4,6 +4,7 @@ import static io.quorate.model.ShellWord.quoted;
 
 import io.quorate.admin.Fields;
 import io.quorate.admin.users.AccessReport;
+import io.quorate.auth.CertificateScheme;
 import io.quorate.client.ServerAddress;
 import io.quorate.command.ClientConfiguration;
 import io.quorate.command.CommandException;
@@ -42,49 +43,34 @@ public final class SecureCommand extends PolicySubcommand {
     @Option(names = "--dir", paramLabel = "DIR", description = "The directory to write (default: ensemble).")
     private Path directory = Path.of("ensemble");
 
-    @Option(
-            names = {"--yes", "-y"},
-            description = "Do not ask before the last step.")
-    private boolean yes;
-
-    @Option(names = "--undo", description = "Serve clients without a certificate again.")
-    private boolean undoes;
-
     @Override
     protected void run(Administration servers) throws IOException, InterruptedException {
-        if (undoes) {
-            servers.update(policy -> policy.requiringCertificates(false));
-            print(new Fields().with("done", false), List.of("Clients without a certificate are served again."));
-            return;
-        }
-        boolean requiresCertificates = servers.policy().requiresCertificates();
         servers.requireAllUp();
         List<AccessReport> reports = servers.allReports();
         int step = reports.stream()
                 .mapToInt(report -> stepOf(report.ports()))
                 .min()
                 .orElseThrow();
-        Path root = Path.of(InitSettings.checkedDirectory(
-                "--dir", directory.toAbsolutePath().normalize().toString()));
-        if (step < LAST_STEP) {
-            guide(step, servers.survey(), reports, root);
+        if (step <= LAST_STEP) {
+            String root = InitSettings.checkedDirectory(
+                    "--dir", directory.toAbsolutePath().normalize().toString());
+            guide(step, servers.survey(), reports, Path.of(root));
             return;
-        }
-        if (!requiresCertificates) {
-            requireCertificates(servers, reports, root);
         }
         print(
                 new Fields().with("done", true),
                 List.of(
                         "Done: servers use TLS, and each client needs a certificate.",
-                        "Passwords that have crossed the network without TLS may be known. Change them with quorate user passwd."));
+                        "Passwords that have crossed the network without TLS may be known. Change them."));
     }
 
     private static int stepOf(AccessReport.Ports ports) {
         if (!ports.acceptsClientTls() || (!ports.standalone() && !ports.acceptsPeerTls())) {
             return 1;
+        } else if (!ports.standalone() && ports.acceptsPlainPeers()) {
+            return ports.sendsPeerTls() ? 3 : 2;
         }
-        return ports.standalone() || !ports.acceptsPlainPeers() ? LAST_STEP : ports.sendsPeerTls() ? 3 : 2;
+        return ports.requiredSchemes().equals(List.of(CertificateScheme.NAME)) ? LAST_STEP + 1 : LAST_STEP;
     }
 
     private void guide(int step, Survey survey, List<AccessReport> reports, Path root)
@@ -97,23 +83,31 @@ public final class SecureCommand extends PolicySubcommand {
         } else if (step > 1) {
             checkCertificates(survey, root);
         }
-        List<String> lines = new ArrayList<>(List.of(
-                "Step " + step + " of " + LAST_STEP + ": "
-                        + switch (step) {
-                            case 1 -> "servers accept TLS beside plain connections, on the same ports.";
-                            case 2 -> "servers connect to each other with TLS.";
-                            default -> "servers accept only TLS from each other.";
-                        },
-                "For one server after the other, with the leader last:"));
+        List<String> lines = new ArrayList<>(List.of("Step " + step + " of " + LAST_STEP + ": "
+                + switch (step) {
+                    case 1 -> "servers accept TLS beside plain connections, on the same ports.";
+                    case 2 -> "servers connect to each other with TLS.";
+                    case 3 -> "servers accept only TLS from each other.";
+                    default -> "clients need a certificate.";
+                }));
+        if (step == LAST_STEP) {
+            lines.addAll(preparations(reports, root));
+        }
+        lines.add("For one server after the other, with the leader last:");
         List<Fields> todo = new ArrayList<>();
         try (EnsembleDirectory ensemble = EnsembleDirectory.open(root, Instant.now())) {
             for (AccessReport report : due) {
                 Host host = hostOf(report, survey);
-                Path file = ensemble.writeStep(host, step, report.ports().standalone());
+                Path file = ensemble.writeStep(host, step, report.ports());
+                String there = ensemble.settings().configDirectory(host);
                 lines.add("  Server " + report.server() + ", on " + host.name() + ":");
-                if (step == 1 && !host.isLoopback()) {
-                    lines.add("    Copy " + file.resolveSibling("*.pem") + " to "
-                            + ensemble.settings().configDirectory(host) + ", for the server's user alone.");
+                if ((step == 1 || step == LAST_STEP) && !host.isLoopback()) {
+                    lines.add("    Copy " + file.resolveSibling(step == 1 ? "*.pem" : ConfigTexts.CLIENT_CONFIGURATION)
+                            + " to " + there + ", for the server's user alone.");
+                }
+                if (step == LAST_STEP) {
+                    lines.add("    For commands on that host, add this line to zookeeper-env.sh beside zoo.cfg:");
+                    lines.add("      " + ConfigTexts.hostClientExport(there));
                 }
                 lines.add("    Append " + file + " to " + report.ports().configFile() + ", and restart the server.");
                 todo.add(new Fields()
@@ -128,6 +122,25 @@ public final class SecureCommand extends PolicySubcommand {
                     + " added to its client configuration.");
         }
         print(new Fields().with("done", false).with("step", step).with("servers", todo), lines);
+    }
+
+    /// What must happen before the last step.
+    private static List<String> preparations(List<AccessReport> reports, Path root) {
+        List<AccessReport.Connections> plain = AccessText.connections(reports, one -> !one.certificate());
+        List<String> lines = new ArrayList<>(
+                plain.isEmpty()
+                        ? List.of("Each connected client has one.")
+                        : AccessText.connectionsTable("These clients would be locked out:", plain));
+        lines.add("Clients that are not connected now are not listed.");
+        if (reports.stream()
+                .anyMatch(one -> !one.ports().requiredSchemes().isEmpty() && stepOf(one.ports()) == LAST_STEP)) {
+            lines.add("The servers will require the certificate in place of the login that they require now.");
+        }
+        lines.add("First give each application one: quorate init --dir " + quoted(root.toString())
+                + " --add-client NAME");
+        lines.add("For your commands, add the lines of " + operator(root) + " to the file in "
+                + ClientConfiguration.VARIABLE + ". If there is no such file, name that one.");
+        return lines;
     }
 
     private static void create(Survey survey, List<AccessReport> reports, Path root)
@@ -180,25 +193,5 @@ public final class SecureCommand extends PolicySubcommand {
 
     private static Path operator(Path root) {
         return root.resolve(EnsembleDirectory.OPERATOR).resolve(ConfigTexts.CLIENT_CONFIGURATION);
-    }
-
-    private void requireCertificates(Administration servers, List<AccessReport> reports, Path root)
-            throws InterruptedException {
-        List<AccessReport.Connections> plain = AccessText.connections(reports, one -> !one.certificate());
-        List<String> lines = new ArrayList<>(List.of(
-                "Step " + LAST_STEP + " of " + LAST_STEP + ": clients need a certificate. No server restarts."));
-        lines.addAll(
-                plain.isEmpty()
-                        ? List.of("Each connected client has one.")
-                        : AccessText.connectionsTable("These clients would be locked out:", plain));
-        lines.add("Clients that are not connected now are not listed.");
-        if (Files.exists(operator(root))) {
-            lines.add("For an application, run: quorate init --dir " + quoted(root.toString()) + " --add-client NAME");
-            lines.add("For the commands, add the lines of " + operator(root) + " to the file in "
-                    + ClientConfiguration.VARIABLE + ", or name it there.");
-        }
-        lines.add("To undo this step, run quorate secure --undo on a server's host.");
-        requireConsent(yes, lines);
-        servers.update(policy -> policy.requiringCertificates(true));
     }
 }

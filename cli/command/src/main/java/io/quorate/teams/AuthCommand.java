@@ -61,7 +61,7 @@ public final class AuthCommand extends Subcommand {
                 new User(ADMIN, true, List.of(), List.of()),
                 servers.reports().getFirst().digestAlgorithm());
         return servers.create(
-                new Policy(new SessionPasswords(Passwords.newSecret(), List.of()), false, List.of(admin), List.of()));
+                new Policy(new SessionPasswords(Passwords.newSecret(), List.of()), List.of(admin), List.of()));
     }
 
     @Command(name = "enable", description = "Creates the user admin. No client loses access.")
@@ -89,7 +89,6 @@ public final class AuthCommand extends Subcommand {
     static final class Status extends PolicySubcommand {
         record Result(
                 boolean enabled,
-                boolean certificatesRequired,
                 List<AccessLog.Row> denials,
                 List<AccessReport.Holder> holders,
                 List<AccessLog.Row> failedLogins,
@@ -102,7 +101,6 @@ public final class AuthCommand extends Subcommand {
             List<AccessReport> reports = servers.reports();
             var result = new Result(
                     policy.isOn(),
-                    policy.requiresCertificates(),
                     AccessText.merge(reports, AccessReport::denials),
                     AccessText.holders(reports),
                     AccessText.merge(reports, AccessReport::failedLogins),
@@ -120,8 +118,7 @@ public final class AuthCommand extends Subcommand {
                                             .count(),
                                     "user")
                             + ", "
-                            + Sentences.count(policy.subtrees().size(), "subtree") + "."
-                            + (policy.requiresCertificates() ? " Clients need a certificate." : ""),
+                            + Sentences.count(policy.subtrees().size(), "subtree") + ".",
                     ""));
             lines.addAll(AccessText.table(
                     "Only observed, and so still open:",
@@ -202,6 +199,13 @@ public final class AuthCommand extends Subcommand {
             String root = path(typed);
             var _ = subtreeAt(servers.policy(), root);
             servers.requireAble();
+            servers.usage().subtrees().stream()
+                    .filter(one -> one.path().equals(root) && !one.enforced() && one.exceedsLimit())
+                    .forEach(one -> {
+                        throw new CommandException("Nothing was changed: the team is above its limit, so its writes"
+                                + " would fail. See quorate team list, and raise the limit with quorate team limit "
+                                + one.team() + ".");
+                    });
             List<AccessReport> reports = servers.allReports();
             List<AccessReport.Holder> holders = AccessText.holders(reports).stream()
                     .filter(one -> one.root().equals(root))
@@ -308,9 +312,6 @@ public final class AuthCommand extends Subcommand {
             lines.add("All users are deleted. SASL logins fail, unless the servers' JAAS file has their passwords.");
             lines.add(OLD_ACLS);
             lines.add("Each session that is newer than quorate auth enable expires when it next reconnects.");
-            if (policy.requiresCertificates()) {
-                lines.add("Clients without a certificate are served again.");
-            }
             lines.add("To open one subtree without all this, run quorate auth observe PATH instead.");
             requireConsent(yes, lines);
             servers.deletePolicy();

@@ -374,9 +374,8 @@ public final class UserCommand extends Subcommand {
                 .filter(one -> subtree.isEnforced() && one.root().equals(subtree.root()))
                 .toList()));
         if (!lines.isEmpty()) {
-            lines.add(
-                    "They keep their locks, and lose the watches that fire. To let them expire, run: quorate auth enforce "
-                            + PrintableText.of(quoted(subtree.root())) + " --force");
+            lines.add("They keep their locks, and get no events. To let them expire, run: quorate auth enforce "
+                    + PrintableText.of(quoted(subtree.root())) + " --force");
         }
         return lines;
     }

@@ -1,5 +1,6 @@
 package io.quorate.teams;
 
+import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.command.CommandRun;
@@ -7,8 +8,11 @@ import io.quorate.command.ThreeServers;
 import io.quorate.init.InitCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,6 +90,8 @@ final class TeamCommandTest {
                     .isEqualTo(before)
                     .contains("also for SASL");
 
+            assertThat(run("user revoke pay --yes", local).refused()).contains("are unknown. Log in");
+            assertThat(run("user delete pay --yes", local).refused()).contains("are unknown. Log in");
             run("user delete pay --yes", admin).succeeded();
             assertThat(run("team list", admin).succeeded()).containsPattern("pay +/pay +protected +1 +0 of 1,048,576");
             Files.writeString(list, Files.readString(list) + "late /late\n");
@@ -97,6 +103,29 @@ final class TeamCommandTest {
             run("user add pay --password-file " + files.resolve("pay.password"), admin)
                     .succeeded();
             assertThat(run("team apply " + list, admin).succeeded()).contains("/pay, which is protected");
+        }
+    }
+
+    @Test
+    void aLimitThatIsExceededIsNotTurnedOnButStaysAsItIs() throws Exception {
+        try (var servers =
+                new ThreeServers(directory, "").withListedClientPorts().start()) {
+            Path password = Files.writeString(directory.resolve("password"), "secret");
+            run("auth enable --password-file " + password, "--config", servers.config(1))
+                    .succeeded();
+            Object[] admin = {"--server", servers.address(2), "--auth", "admin:secret"};
+            ZooKeeper client = servers.connect();
+            String _ = client.create("/app", null, OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            run("team add app /app --znodes 2", admin).succeeded();
+            for (String path : List.of("/app/a", "/app/b")) {
+                String _ = client.create(path, null, OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            }
+
+            assertThat(run("auth enforce /app --yes", admin).refused()).contains("quorate team limit app");
+
+            run("team limit app --znodes 2", admin).succeeded();
+            run("team limit app --znodes 3", admin).succeeded();
+            assertThat(run("auth enforce /app --yes", admin).succeeded()).contains("is protected");
         }
     }
 }

@@ -26,7 +26,7 @@ public final class Policy {
     /// Admits only the super user, also on ZooKeeper's servers.
     public static final List<Acl> ACL = List.of(new Acl(0, Identity.ANYONE));
 
-    public static final Policy OFF = new Policy(SessionPasswords.ZOOKEEPER, false, List.of(), List.of());
+    public static final Policy OFF = new Policy(SessionPasswords.ZOOKEEPER, List.of(), List.of());
 
     private static final String QUOTAS = "/zookeeper/quota";
 
@@ -35,21 +35,15 @@ public final class Policy {
 
     private final SessionPasswords sessions;
     private final boolean isOn;
-    private final boolean requiresCertificates;
     private final SortedMap<String, User> users = new TreeMap<>();
     private final SortedMap<String, ProtectedSubtree> subtrees = new TreeMap<>();
     private final Map<Identity, User> byIdentity = new HashMap<>();
     private final Map<Identity, Identity> byLink = new HashMap<>();
     private final RootTable<Guard> guards;
 
-    public Policy(
-            SessionPasswords sessions,
-            boolean requiresCertificates,
-            Collection<User> users,
-            Collection<ProtectedSubtree> subtrees) {
+    public Policy(SessionPasswords sessions, Collection<User> users, Collection<ProtectedSubtree> subtrees) {
         this.sessions = sessions;
         this.isOn = !sessions.secret().isEmpty();
-        this.requiresCertificates = requiresCertificates;
         users.forEach(user -> this.users.put(user.name(), user));
         subtrees.forEach(subtree -> this.subtrees.put(subtree.root(), subtree));
         for (User user : users()) {
@@ -87,11 +81,6 @@ public final class Policy {
 
     public SessionPasswords sessions() {
         return sessions;
-    }
-
-    /// Whether clients without a certificate are refused.
-    public boolean requiresCertificates() {
-        return requiresCertificates;
     }
 
     // ---- users
@@ -208,30 +197,35 @@ public final class Policy {
         return path.equals(PATH) && !identities.contains(Identity.SUPER);
     }
 
+    /// Whether a client may read a protected znode that `former` has kept from it.
+    public boolean allowsMoreThan(Policy former, List<Identity> identities) {
+        return former.subtrees().stream()
+                .filter(ProtectedSubtree::isEnforced)
+                .map(ProtectedSubtree::root)
+                .flatMap(root -> Stream.concat(
+                        Stream.of(root),
+                        identities.stream()
+                                .flatMap(one -> grantsOf(one, root).stream())
+                                .map(Grant::path)))
+                .anyMatch(path -> former.refuses(path, false, identities) && !refuses(path, false, identities));
+    }
+
     // ---- changes
 
     public Policy with(SessionPasswords others) {
-        return new Policy(others, requiresCertificates, users(), subtrees());
-    }
-
-    public Policy requiringCertificates(boolean requires) {
-        return new Policy(sessions, requires, users(), subtrees());
+        return new Policy(others, users(), subtrees());
     }
 
     /// Adds or replaces a user.
     public Policy with(User user) {
         return new Policy(
-                sessions,
-                requiresCertificates,
-                Stream.concat(users().stream(), Stream.of(user)).toList(),
-                subtrees());
+                sessions, Stream.concat(users().stream(), Stream.of(user)).toList(), subtrees());
     }
 
     /// Adds or replaces a subtree.
     public Policy with(ProtectedSubtree subtree) {
         return new Policy(
                 sessions,
-                requiresCertificates,
                 users(),
                 Stream.concat(subtrees().stream(), Stream.of(subtree)).toList());
     }
@@ -245,7 +239,6 @@ public final class Policy {
                 List.of());
         return new Policy(
                 sessions,
-                requiresCertificates,
                 with(remains).users(),
                 subtrees().stream()
                         .map(subtree -> subtree.with(subtree.grants().stream()
@@ -257,7 +250,6 @@ public final class Policy {
     public Policy withoutSubtree(String root) {
         return new Policy(
                 sessions,
-                requiresCertificates,
                 users(),
                 subtrees().stream().filter(one -> !one.root().equals(root)).toList());
     }

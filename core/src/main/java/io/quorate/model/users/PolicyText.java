@@ -22,7 +22,6 @@ public final class PolicyText {
     private static final String HEX = "(\\p{XDigit}+)";
     private static final Pattern SECRET = line("secret", HEX);
     private static final Pattern OLD_SESSION = line("old-session", "0x(\\p{XDigit}{1,16})");
-    private static final String CERTIFICATES = "certificates required";
     private static final Pattern USER = line("(user|admin)", NAME);
     private static final Pattern PASSWORD =
             line("(password|revoked)", NAME, HEX, "(\\d{1,18})", "([1-9]\\d{0,6})", HEX, HEX, "sasl=(\\p{XDigit}*)");
@@ -31,7 +30,6 @@ public final class PolicyText {
     private static final Pattern GRANT = line("(read|write)", NAME, "(/.+)");
 
     private String secret = "";
-    private boolean requiresCertificates;
     private final List<SessionId> oldSessions = new ArrayList<>();
     private final Map<String, User> users = new HashMap<>();
     private final Map<ProtectedSubtree, List<Grant>> subtrees = new HashMap<>();
@@ -55,7 +53,6 @@ public final class PolicyText {
                 ? Policy.OFF
                 : new Policy(
                         new SessionPasswords(text.secret, text.oldSessions),
-                        text.requiresCertificates,
                         text.users.values(),
                         text.subtrees.entrySet().stream()
                                 .map(one -> one.getKey().with(one.getValue()))
@@ -63,7 +60,6 @@ public final class PolicyText {
     }
 
     private void read(String line) {
-        requiresCertificates |= line.equals(CERTIFICATES);
         on(SECRET, line, fields -> secret = fields.group(1));
         on(OLD_SESSION, line, fields -> oldSessions.add(new SessionId(Long.parseUnsignedLong(fields.group(1), 16))));
         on(
@@ -117,9 +113,6 @@ public final class PolicyText {
         var text = new StringBuilder();
         add(text, "secret", policy.sessions().secret());
         policy.sessions().lastOld().forEach(session -> add(text, "old-session", session));
-        if (policy.requiresCertificates()) {
-            add(text, CERTIFICATES);
-        }
         for (User user : policy.users()) {
             add(text, user.isAdmin() ? "admin" : "user", user.name());
             user.passwords()

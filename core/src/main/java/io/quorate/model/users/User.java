@@ -31,7 +31,7 @@ public record User(String name, boolean isAdmin, List<Password> passwords, List<
         }
 
         public Password revoked() {
-            return new Password(id, sinceMillis, true, iterations, salt, hash, "");
+            return new Password(id, sinceMillis, true, iterations, salt, hash, saslHash);
         }
 
         @Override

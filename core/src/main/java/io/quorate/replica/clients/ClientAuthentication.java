@@ -44,11 +44,6 @@ final class ClientAuthentication {
 
     /// Checks that the client has the required authentication. If not, sends an error and closes the connection.
     boolean checkAuthenticated(ConnectedClient client, int xid) {
-        if (!users.admits(client)) {
-            clients.send(client, ServerMessage.Reply.failed(xid, Zxid.ZERO, ErrorCode.SESSION_CLOSED_REQUIRE_AUTH));
-            clients.refuse(client, DisconnectReason.AUTH_MISSING, "it needs a certificate (see quorate secure)");
-            return false;
-        }
         // A browser can give the console a password, but no certificate or Kerberos ticket.
         if (settings.auth().admits(client.identities())
                 || (client.isInternal() && client.identities().contains(Identity.SUPER))) {
@@ -126,14 +121,14 @@ final class ClientAuthentication {
                 sendToken(client, event.xid(), ErrorCode.OK, token);
             }
             case SaslOutcome.Proven(var token, Identity credential, var jaasUser) -> {
-                // Not of the scheme sasl, whose names can have privileges. No password has this hash, and `auth`
-                // expands to it.
-                clients.addIdentities(
-                        client,
-                        jaasUser != null
-                                ? settings.auth().identitiesOfUser(jaasUser)
-                                : List.of(new Identity(
-                                        DigestScheme.NAME, User.nameIn(credential.id()) + ":" + User.SASL_HASH)));
+                if (jaasUser != null) {
+                    clients.addIdentities(client, settings.auth().identitiesOfUser(jaasUser));
+                } else if (users.isValid(credential)) {
+                    // Not of the scheme sasl, whose names can have privileges. No password has this hash, and `auth`
+                    // expands to it.
+                    String id = User.nameIn(credential.id()) + ":" + User.SASL_HASH;
+                    clients.addIdentities(client, List.of(new Identity(DigestScheme.NAME, id)));
+                }
                 users.accept(client, credential);
                 users.onIdentified(client);
                 sendToken(client, event.xid(), ErrorCode.OK, token);

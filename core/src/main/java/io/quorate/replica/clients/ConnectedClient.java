@@ -1,7 +1,6 @@
 package io.quorate.replica.clients;
 
 import io.quorate.auth.AuthSettings;
-import io.quorate.auth.CertificateScheme;
 import io.quorate.auth.IpScheme;
 import io.quorate.model.Identity;
 import io.quorate.model.OpCode;
@@ -94,6 +93,7 @@ final class ConnectedClient {
     private boolean closing;
     private boolean evaluatingSasl;
     private boolean hasUsedSasl;
+    private boolean hasMissedEvents;
 
     /// @param certificateIdentities the identities from the client's certificate
     /// @param readOnly whether the client is served in read-only mode
@@ -326,10 +326,6 @@ final class ConnectedClient {
         return identities;
     }
 
-    boolean hasCertificate() {
-        return identities.size() > 1 && identities.get(1).scheme().equals(CertificateScheme.NAME);
-    }
-
     /// The memory of the identities that were added after the handshake.
     long identityBytes() {
         return identityBytes;
@@ -357,6 +353,15 @@ final class ConnectedClient {
             ruleNames = ClientNames.forRules(identities, auth);
         }
         return ruleNames;
+    }
+
+    /// A watch has fired where the client had no grant.
+    void markMissedEvents() {
+        hasMissedEvents = true;
+    }
+
+    boolean hasMissedEvents() {
+        return hasMissedEvents;
     }
 
     WatchNotifier.Run eventRun() {

@@ -139,11 +139,8 @@ final class UserLogins {
         return policy.isOn();
     }
 
-    boolean admits(ConnectedClient client) {
-        return !policy.requiresCertificates()
-                || client.isInternal()
-                || client.identities().contains(User.FILES)
-                || client.hasCertificate();
+    boolean isValid(Identity credential) {
+        return policy.userOf(credential) != null;
     }
 
     /// Adopts a changed policy. Only while serving, as the tree may be uncommitted otherwise.
@@ -168,6 +165,10 @@ final class UserLogins {
                         .forEach(claim -> {
                             var _ = check(client, claim, false);
                         });
+                if (client.hasMissedEvents() && now.allowsMoreThan(former, client.identities())) {
+                    // Clients read again after a disconnect. Otherwise one that waits for a lock would wait for ever.
+                    clients.refuse(client, DisconnectReason.OPERATOR, "it has missed events while it had no grant");
+                }
             }
         }
     }

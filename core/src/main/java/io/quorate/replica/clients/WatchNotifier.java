@@ -60,9 +60,12 @@ final class WatchNotifier {
             @Override
             public void deliver(long watcher, EventType type, String path) {
                 ConnectedClient client = clients.byConnection(new ConnectionId(watcher));
-                if (client != null
-                        && !policy.refuses(path, false, client.identities(), denials)
-                        && Access.aclAllows(auth, policy, path, change.aclFor(type), Acl.READ, client.identities())) {
+                if (client == null) {
+                    return;
+                }
+                if (policy.refuses(path, false, client.identities(), denials)) {
+                    client.markMissedEvents();
+                } else if (Access.aclAllows(auth, policy, path, change.aclFor(type), Acl.READ, client.identities())) {
                     if (type != lastType) {
                         lastType = type;
                         index = add(new ServerMessage.Notification(type, path, zxid));

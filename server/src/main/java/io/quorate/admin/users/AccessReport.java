@@ -43,6 +43,7 @@ public record AccessReport(
     /// @param peerLogin whether other servers must log in
     /// @param acceptsPeerTls whether other servers may connect with TLS
     /// @param acceptsPlainPeers whether they may connect without
+    /// @param requiredSchemes a client needs a login in one of them; sorted
     /// @param configFile the path of `zoo.cfg`; empty if there is none
     public record Ports(
             boolean standalone,
@@ -51,6 +52,7 @@ public record AccessReport(
             boolean sendsPeerTls,
             boolean acceptsPlainPeers,
             boolean acceptsClientTls,
+            List<String> requiredSchemes,
             String configFile) {
         /// Whether anybody can connect as a server, and so read and change everything.
         public boolean areOpen() {

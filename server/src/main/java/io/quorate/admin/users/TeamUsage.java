@@ -16,7 +16,11 @@ import java.util.stream.Stream;
 public record TeamUsage(List<Subtree> subtrees, List<String> quotas) {
     /// @param maxZnodes -1 for no limit, like `maxBytes`
     public record Subtree(
-            String team, String path, boolean enforced, long znodes, long maxZnodes, long bytes, long maxBytes) {}
+            String team, String path, boolean enforced, long znodes, long maxZnodes, long bytes, long maxBytes) {
+        public boolean exceedsLimit() {
+            return (maxZnodes >= 0 && znodes > maxZnodes) || (maxBytes >= 0 && bytes > maxBytes);
+        }
+    }
 
     /// Visits each protected znode.
     ///

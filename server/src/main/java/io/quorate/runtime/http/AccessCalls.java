@@ -88,6 +88,7 @@ public record AccessCalls(LiveServerStats stats) {
                 tls != null && tls.encrypted(),
                 tls == null || tls.unified() || !tls.encrypted(),
                 config.clientTls() != null,
+                config.auth().required().stream().sorted().toList(),
                 config.file() == null ? "" : config.file().toAbsolutePath().toString());
     }
 

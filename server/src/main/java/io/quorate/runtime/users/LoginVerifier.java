@@ -151,16 +151,17 @@ public final class LoginVerifier {
         return password.iterations() > Passwords.ITERATIONS_IF_GENERATED;
     }
 
-    /// Null unless the response proves a password of a user. As in ZooKeeper, attempts have no limit: no two responses
-    /// are equal, so a client with an outdated password would lock out its neighbours.
+    /// Null unless the response proves a password of a user, which may be revoked. As in ZooKeeper, attempts have no
+    /// limit: no two responses are equal, so a client with an outdated password would lock out its neighbours.
     ///
     /// @param isKnownGood whether the JAAS configuration has accepted it, so that it is no failure
     public SaslOutcome.@Nullable Proven checkSasl(
             DigestMd5 challenge, DigestMd5 response, String address, boolean isKnownGood) {
-        User user = policy().user(response.get("username"));
+        Policy now = policy();
+        User user = now.user(response.get("username"));
         SaslOutcome.Proven proven = user == null ? null : prove(user, challenge, response);
-        if (user != null && proven == null && !isKnownGood) {
-            onFailed(user, address, "wrong SASL password");
+        if (user != null && !isKnownGood && (proven == null || now.userOf(proven.credential()) == null)) {
+            onFailed(user, address, proven == null ? "wrong SASL password" : "revoked password");
         }
         return proven;
     }

@@ -26,6 +26,8 @@ import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class LoginVerifierTest {
     private static final User USER = new User(
@@ -76,11 +78,13 @@ final class LoginVerifierTest {
         assertThat(limit.admits("a", "pay", "pay:other")).isTrue();
     }
 
-    @Test
-    void failedSaslLoginsLockOutNoNeighbour() throws Exception {
-        User user = new User(
-                "pay", false, List.of(Passwords.stored("pay:right", 1, DigestMd5.hashOf("pay", "right"))), List.of());
-        Policy policy = new Policy(new SessionPasswords("1", List.of()), false, List.of(user), List.of());
+    /// After a failed exchange, ZooKeeper's client stops without a further event, and Curator keeps its locks.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void failedSaslLoginsLockOutNoNeighbourAndARevokedPasswordCompletesTheExchange(boolean isRevoked) throws Exception {
+        User.Password right = Passwords.stored("pay:right", 1, DigestMd5.hashOf("pay", "right"));
+        User user = new User("pay", false, List.of(isRevoked ? right.revoked() : right), List.of());
+        Policy policy = new Policy(new SessionPasswords("1", List.of()), List.of(user), List.of());
         var verifier = new LoginVerifier(() -> policy, null);
 
         for (int attempt = 0; attempt <= 30; attempt++) {

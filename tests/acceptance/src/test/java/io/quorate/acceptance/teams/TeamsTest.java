@@ -199,20 +199,42 @@ final class TeamsTest extends OnTestbed {
             assertThat(admin.run(secure)).startsWith("Step " + step).contains("Server 1", "Server 2", "Server 3");
             ensemble.restartEachWith(Files.readString(files.resolve("hosts/127.0.0.1/conf/step-" + step + ".cfg")));
         }
-        StockClient plain = admin.connect("app:secret");
-        plain.create("/before");
+        admin.connect("app:secret").create("/before");
         String operator = " --client-configuration " + files.resolve("operator/client.properties");
-        assertThat(admin.command(secure + operator).withInput("y").run().succeeded())
-                .containsPattern("locked out:\\R.*\\Rdigest:app +127.0.0.1 +1\\R\\R")
-                .contains("Done");
 
-        assertThatThrownBy(() -> plain.create("/after")).isInstanceOf(KeeperException.class);
+        String last = admin.run(secure + operator);
+        assertThat(last).containsPattern("locked out:\\R.*\\Rdigest:app +127.0.0.1 +1\\R\\R");
+        Path config = ensemble.member(1).config();
+        Files.write(
+                config.resolveSibling("zookeeper-env.sh"),
+                last.lines().filter(line -> line.contains("export")).limit(1).toList());
+        ensemble.restartEachWith(Files.readString(files.resolve("hosts/127.0.0.1/conf/step-4.cfg")));
+
+        assertThat(admin.run(secure + operator)).startsWith("Done");
         assertThat(admin.command("auth status" + operator).run().err()).isEmpty();
         assertThat(admin.command("team add late /late" + operator).run().succeeded())
                 .contains("need TLS", "--add-client late");
-        testbed.quorate("secure", "--undo", "--config", ensemble.member(1).config())
+        testbed.quorate("status", "--can-stop", "1", "--server", ensemble.connectString(), "--config", config)
                 .succeeded();
-        admin.connect("app:secret").create("/after");
+        // No change of the tree opens the port again.
+        admin.run("auth disable --yes" + operator);
+        assertThatThrownBy(() -> admin.connect("app:secret").create("/after")).isInstanceOf(KeeperException.class);
+    }
+
+    @Test
+    @Tag("long")
+    void theFirstStepToTlsLocksNobodyOutOfAHardenedServer() throws Exception {
+        Member server = testbed.standalone(Flavor.QUORATE, Map.of("hardened", "true"));
+        var admin = Administrator.enable(testbed, server.address(), server);
+        admin.run("secure --dir tls");
+
+        server.stop();
+        server.configure(Files.readString(testbed.directory().resolve("tls/hosts/127.0.0.1/conf/step-1.cfg")));
+        server.start();
+        var _ = server.awaitServing();
+
+        assertThat(admin.connect("app:secret").zk().exists("/", false)).isNotNull();
+        assertThat(admin.run("secure --dir tls")).contains("Step 4", "in place of the login");
     }
 
     @Test

@@ -61,7 +61,7 @@ final class GrantsScenarioTest {
             List<Grant> grants = this == NONE ? List.of() : List.of(new Grant(PAY.name(), ROOT, this == WRITE));
             var subtree = new ProtectedSubtree(ROOT, PAY.name(), true, grants);
             return PolicyText.encode(
-                    new Policy(new SessionPasswords("5ec2e7", List.of()), false, List.of(PAY), List.of(subtree)));
+                    new Policy(new SessionPasswords("5ec2e7", List.of()), List.of(PAY), List.of(subtree)));
         }
 
         static Right in(byte[] policy) {
